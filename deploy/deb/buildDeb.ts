@@ -2,12 +2,12 @@
 import type { KeyObject } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { PACKAGED_KEYS } from "../../agent/adapters/systemd/updateKeyFiles.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { DeployError } from "../deployError.ts";
 import { pemOf } from "../release/releaseKey.ts";
 import { runTool } from "../runTool.ts";
 import { keyId } from "../update/bundle.ts";
-import { PACKAGED_KEYS } from "../update/trustedKeys.ts";
 import { PLATFORMS, type Platform } from "./architectures.ts";
 import { assembleDeb, type BuiltDeb, type Contents, type PackageRequest } from "./assembleDeb.ts";
 import { partsOf, ptyBinaryFolder } from "./components.ts";

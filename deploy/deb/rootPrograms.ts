@@ -15,6 +15,7 @@ export const ROOT_PROGRAMS: readonly RootProgram[] = [
   { entry: "deploy/update/main.ts", name: "update.js" },
   { entry: "deploy/firstBoot/main.ts", name: "firstBoot.js" },
   { entry: "deploy/wifi/main.ts", name: "wifi.js" },
+  { entry: "deploy/access/main.ts", name: "access.js" },
 ];
 
 /**

@@ -18,11 +18,11 @@ const NAME_DIGITS = 4;
  * The folder of authorised keys that sshd is configured to read. Root owns it, so nothing is written to a
  * user's home directory.
  */
-const SSH_KEYS = "etc/ssh/authorized_keys.d";
+export const SSH_KEYS = "etc/ssh/authorized_keys.d";
 const ZONES = "usr/share/zoneinfo";
 /** Debian's chrony.conf reads the files in this folder. */
 const TIME_SOURCES = "etc/chrony/sources.d";
-const UPDATE_TIMER = "edso-update.timer";
+export const UPDATE_TIMER = "edso-update.timer";
 const UPDATE_SETTINGS = "etc/edso/update.conf";
 const SECRET_MODE = 0o600;
 const PLAIN_MODE = 0o644;

@@ -3,37 +3,24 @@
  * administrator has added.
  */
 import { createPublicKey, type KeyObject } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync, statSync } from "node:fs";
+import { updateKeyFiles } from "../../agent/adapters/systemd/updateKeyFiles.ts";
 import { CODES } from "../../agent/codes/codes.ts";
 import { UpdateError } from "./updateError.ts";
 
-/** The folder for the keys that come with the package. */
-export const PACKAGED_KEYS = "usr/lib/edso/update-keys";
-/** The folder for the administrator's keys. */
-const OWN_KEYS = "/etc/edso/update-keys";
 const WRITABLE_BY_OTHERS = 0o022;
 
 /**
- * Loads the keys from the `*.pub` PEM files in the given folders.
+ * Loads the keys from the `*.pub` PEM files. `root` is the folder that stands for `/`.
  *
  * @throws UpdateError `UPDATE_NO_KEYS`, `UPDATE_KEY_FILE`
  */
-export function trustedKeys(
-  folders: readonly string[] = [`/${PACKAGED_KEYS}`, OWN_KEYS],
-): readonly KeyObject[] {
-  const paths = folders.flatMap((folder) =>
-    existsSync(folder)
-      ? readdirSync(folder)
-          .filter((name) => name.endsWith(".pub"))
-          .sort()
-          .map((name) => join(folder, name))
-      : [],
-  );
+export function trustedKeys(root = "/"): readonly KeyObject[] {
+  const paths = updateKeyFiles(root);
   if (paths.length > 0) return paths.map(keyIn);
   throw new UpdateError("UPDATE_NO_KEYS", {
     what: CODES.UPDATE_NO_KEYS.what,
-    why: "the installed package was built without a key, and the administrator has not added one",
+    why: "the installed package was built without a key or the household has removed its keys, and the administrator has not added one",
     next: CODES.UPDATE_NO_KEYS.next,
   });
 }

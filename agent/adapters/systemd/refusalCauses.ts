@@ -1,24 +1,15 @@
 /** Decides whether the cause for which an update was refused has ended. The updater does not run again to say so. */
-import { readdir, stat, statfs } from "node:fs/promises";
+import { stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import type { LastUpdate } from "../../ports/updateReport.ts";
+import { OWN_KEYS, PACKAGED_KEYS, updateKeyFiles } from "./updateKeyFiles.ts";
 
-/** @source deploy/update/trustedKeys.ts */
-const KEY_FOLDERS = ["usr/lib/edso/update-keys", "etc/edso/update-keys"];
+const KEY_FOLDERS = [PACKAGED_KEYS, OWN_KEYS];
 /** The daily update repeats a refusal within 28 hours, so nothing is trying an older one any more. */
 const REPEATED_WITHIN_MS = 36 * 3_600_000;
 /** @source deploy/update/receive.ts */
 const NEEDED_MEGABYTES = /the update needs (\d+) MB/;
 const BYTES_PER_MEGABYTE = 1e6;
-
-/** Returns the paths of the trusted keys. `root` is the folder that stands for `/`. */
-export async function keyFiles(root: string): Promise<readonly string[]> {
-  const lists = KEY_FOLDERS.map(async (folder) => {
-    const names = await readdir(join(root, folder)).catch(() => []);
-    return names.filter((name) => name.endsWith(".pub")).map((name) => join(root, folder, name));
-  });
-  return (await Promise.all(lists)).flat();
-}
 
 /** Returns true if the refusal no longer says anything about the gateway. */
 export async function hasEnded({ code, at, why }: LastUpdate, root: string, nowMs: number): Promise<boolean> {
@@ -26,14 +17,11 @@ export async function hasEnded({ code, at, why }: LastUpdate, root: string, nowM
   if (nowMs - atMs > REPEATED_WITHIN_MS) return true;
   switch (code) {
     case "UPDATE_NO_KEYS":
-      return (await keyFiles(root)).length > 0;
+      return updateKeyFiles(root).length > 0;
     case "UPDATE_KEY_FILE":
-      return hasChanged(
-        [...KEY_FOLDERS.map((folder) => join(root, folder)), ...(await keyFiles(root))],
-        atMs,
-      );
+      return hasChanged([...KEY_FOLDERS.map((folder) => join(root, folder)), ...updateKeyFiles(root)], atMs);
     case "UPDATE_UNSIGNED":
-      return hasChanged([join(root, "etc/edso/update.conf"), ...(await keyFiles(root))], atMs);
+      return hasChanged([join(root, "etc/edso/update.conf"), ...updateKeyFiles(root)], atMs);
     case "UPDATE_DPKG_LOCKED":
     case "UPDATE_NOT_KEPT":
       return hasChanged([join(root, "var/lib/dpkg/status")], atMs);

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { connect } from "node:net";
 import { basename, join } from "node:path";
 import type { UpdateConnection, UpdateOutcome, Updater, UpdateSetup } from "../../ports/updater.ts";
-import { keyFiles } from "./refusalCauses.ts";
+import { updateKeyFiles } from "./updateKeyFiles.ts";
 import { resultIn, STATES, textOf, updateReport } from "./updateReport.ts";
 
 const SOCKET = "run/edso-update.sock";
@@ -28,7 +28,7 @@ async function setupIn(root: string): Promise<UpdateSetup> {
     /^EDSO_UPDATE_URL=["']?([^"'\s]+)/m.exec(await textOf(join(root, "etc/edso/update.conf")))?.[1] ?? "";
   const host = URL.canParse(url) ? new URL(url).host : null;
   return {
-    keys: (await keyFiles(root)).map((path) => basename(path)),
+    keys: updateKeyFiles(root).map((path) => basename(path)),
     host,
     isAutomatic:
       host !== null && existsSync(join(root, "etc/systemd/system/timers.target.wants/edso-update.timer")),

@@ -18,11 +18,11 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { PACKAGED_KEYS } from "../../../agent/adapters/systemd/updateKeyFiles.ts";
 import { readCardPackage } from "../../../deploy/installer/installerFolder.ts";
 import { publicKey } from "../../../deploy/release/releaseKey.ts";
 import { runTool } from "../../../deploy/runTool.ts";
 import { keyId, readHead } from "../../../deploy/update/bundle.ts";
-import { PACKAGED_KEYS } from "../../../deploy/update/trustedKeys.ts";
 import manifest from "../../../package.json" with { type: "json" };
 import { leaveOut } from "../../support/runner/leaveOut.ts";
 

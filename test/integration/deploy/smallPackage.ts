@@ -6,12 +6,12 @@ import { createHash, type KeyObject } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { PACKAGED_KEYS } from "../../../agent/adapters/systemd/updateKeyFiles.ts";
 import { writeControl } from "../../../deploy/deb/control.ts";
 import { PackageTree } from "../../../deploy/deb/packageTree.ts";
 import { systemFiles } from "../../../deploy/deb/systemFiles.ts";
 import { runTool } from "../../../deploy/runTool.ts";
 import { bundleHead, keyId } from "../../../deploy/update/bundle.ts";
-import { PACKAGED_KEYS } from "../../../deploy/update/trustedKeys.ts";
 import { writeDeb } from "../../support/deploy/writeDeb.ts";
 import { NODE_IN_COPY } from "./systemCopy.ts";
 

@@ -240,8 +240,8 @@ export const ROWS: readonly Row[] = [
     may: [
       /^deploy\//,
       /^agent\/(codes|core|files|input|config)\//,
-      /^agent\/adapters\/(systemd\/updateReport|machine\/webUi|signer\/keyFiles)\.ts$/,
       /^agent\/app\/doctor\/nameFaults\.ts$/,
+      /^agent\/adapters\/(systemd\/update(Report|KeyFiles)|machine\/webUi|signer\/keyFiles)\.ts$/,
       /^agent\/ui\/manual\/searchIndex\.ts$/,
       /^agent\/cli\/shared\/terminal\/question\.ts$/,
       /^firmware-config\/boards\.ts$/,
@@ -249,6 +249,7 @@ export const ROWS: readonly Row[] = [
       NODE,
       NPM,
     ],
+    mayTypes: [/^agent\/ports\/remoteAccess\.ts$/],
   },
 ];
 
@@ -442,7 +443,7 @@ export const LAYERS: readonly RegExp[] = [
   /^drivers\/(line|registry|inverters|driverError|configuredActuators|configuredDispatchables)\.ts$/,
   /^drivers\/(definition|definitions|reading|actuator|commissioning|modbus|mbus|http|telegram|simulator)\//,
   /^deploy\/((deployError|runTool)\.ts|install\.sh)$/,
-  /^deploy\/(build|card|deb|installer|launch|monitoring|region|release|sbom|takeOver|image|firstBoot|update|wifi)\//,
+  /^deploy\/(access|build|card|deb|installer|launch|monitoring|region|release|sbom|takeOver|image|firstBoot|update|wifi)\//,
   /^test\/(run\.ts|architecture\.test\.ts|tsconfig\.json)$/,
   /^test\/(unit|vectors|contract|integration|e2e|released|rigs|case-study|bench|support)\//,
 ];

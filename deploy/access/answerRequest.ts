@@ -1,0 +1,50 @@
+/** Carries out a request of the web UI, which has no privileges. A request can only list or remove access. */
+import { execFileSync } from "node:child_process";
+import { rmSync } from "node:fs";
+import { basename, join } from "node:path";
+import { OWN_KEYS, REMOVED_KEYS, updateKeyFiles } from "../../agent/adapters/systemd/updateKeyFiles.ts";
+import type { RemoteAccessRequest, RemoteAccessView } from "../../agent/ports/remoteAccess.ts";
+import { syncFolder, writeWhole } from "../firstBoot/durableFile.ts";
+import { isPreparedCard } from "../firstBoot/preparedCard.ts";
+import { UPDATE_TIMER } from "../firstBoot/system.ts";
+import { retireCloudInit } from "./bootPartition.ts";
+import { listLogins, removeLogins } from "./logins.ts";
+
+export const REQUESTS: readonly RemoteAccessRequest[] = ["list", "remove-logins", "remove-all"];
+
+/** deploy/deb/files/postinst looks for the words "removed by the household". */
+const REMOVED_NOTE =
+  "The package's update keys were removed by the household. Delete this file to trust them again.\n";
+const PUBLIC_MODE = 0o644;
+
+/** Returns the access that remains after the request. `root` is the folder that stands for `/`. */
+export async function answerRequest(
+  root: string,
+  request: RemoteAccessRequest,
+  nowMs: number,
+): Promise<RemoteAccessView> {
+  const canRemoveLogins = isPreparedCard(root);
+
+  if (request !== "list" && canRemoveLogins) {
+    // cloud-init could otherwise create the account's password and keys again.
+    retireCloudInit(root);
+    await removeLogins(root, nowMs);
+  }
+  if (request === "remove-all") removeUpdateKeys(root);
+
+  return {
+    logins: await listLogins(root, nowMs),
+    canRemoveLogins,
+    updateKeys: updateKeyFiles(root).map((path) => basename(path, ".pub")),
+  };
+}
+
+function removeUpdateKeys(root: string): void {
+  writeWhole(join(root, REMOVED_KEYS), REMOVED_NOTE, PUBLIC_MODE);
+  for (const path of updateKeyFiles(root)) rmSync(path);
+  syncFolder(join(root, OWN_KEYS));
+
+  // The gateway would otherwise call the installer's server every day, and report that it trusts no key.
+  const where = root === "/" ? "--now" : `--root=${root}`;
+  execFileSync("systemctl", [where, "disable", UPDATE_TIMER], { stdio: "pipe" });
+}

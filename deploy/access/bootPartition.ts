@@ -1,0 +1,79 @@
+/**
+ * Erases the installer's secrets from a prepared card's boot partition, which any PC can read, and takes a new
+ * installer's SSH key from it. edso-wifi.service erases the Wi-Fi key there, once NetworkManager has it.
+ *
+ * @source docs/reference/access.md, "The installer's access"
+ */
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, rmSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { syncFolder, textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
+import { eraseFile } from "../firstBoot/imagerFiles.ts";
+import { sshKeys } from "../firstBoot/values.ts";
+
+const BOOT = "boot/firmware";
+/** @source canonical/cloud-init, tools/ds-identify and systemd/cloud-init.target (commit 04eacd06) */
+const CLOUD_INIT_DISABLED = "etc/cloud/cloud-init.disabled";
+const USER_DATA_NOTE = [
+  "#cloud-config",
+  "# edso has erased Imager's settings from this file, because they include the hash of a password.",
+  "# The gateway no longer reads it. To add an SSH key, save the public key beside it as ssh-key.pub.",
+  "",
+].join("\r\n");
+const NEW_KEY = "ssh-key.pub";
+const NEW_KEY_RESULT = "ssh-key.txt";
+/** This holds more keys than {@link sshKeys} accepts. */
+const MAX_KEY_FILE_BYTES = 65_536;
+const PUBLIC_MODE = 0o644;
+
+/** Turns cloud-init off, and erases the settings that it has applied. `root` is the folder that stands for `/`. */
+export function retireCloudInit(root: string): void {
+  // If cloud-init ever took the card for a new one, it would create its default user and drop the network's settings.
+  writeWhole(join(root, CLOUD_INIT_DISABLED), "", PUBLIC_MODE);
+
+  const userData = join(root, BOOT, "user-data");
+  if (existsSync(userData)) eraseFile(userData, USER_DATA_NOTE);
+}
+
+/** Lets the keys in `ssh-key.pub` log in as root, and writes the result beside that file. */
+export function takeSshKey(root: string): void {
+  const path = join(root, BOOT, NEW_KEY);
+  if (!existsSync(path)) return;
+
+  const report = (text: string) => writeWhole(join(root, BOOT, NEW_KEY_RESULT), `${text}\r\n`, PUBLIC_MODE);
+  const keys = readKeys(path);
+  if (typeof keys === "string") return report(`No key from ${NEW_KEY} was added, because ${keys}.`);
+
+  authorise(root, keys);
+  report(`The key from ${NEW_KEY} was added. Log in with it as root.`);
+
+  // If the file stayed, the next start would undo the household's removal of this key.
+  rmSync(path);
+  syncFolder(join(root, BOOT));
+}
+
+/** Returns the keys, or why the file is refused. */
+function readKeys(path: string): readonly string[] | string {
+  const found = statSync(path);
+  if (!found.isFile() || found.size > MAX_KEY_FILE_BYTES) return "it is not a file with a public key";
+
+  const keys: string[] = [];
+  for (const key of sshKeys(textIfAny(path) ?? "")) {
+    if (!("value" in key)) return `${key.fault.why}; ${key.fault.next}`;
+    keys.push(key.value);
+  }
+  return keys.length === 0 ? "the file is empty" : keys;
+}
+
+/** The key is root's, because a removed account has no password left for sudo. */
+function authorise(root: string, keys: readonly string[]): void {
+  const folder = join(root, "root/.ssh");
+  const path = join(folder, "authorized_keys");
+  const known = (textIfAny(path) ?? "").split("\n").filter((line) => line !== "");
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  writeWhole(path, `${[...new Set([...known, ...keys])].join("\n")}\n`, 0o600);
+
+  // Imager turns SSH on only if the installer has chosen it.
+  const where = root === "/" ? ["--now", "--no-block"] : [`--root=${root}`];
+  execFileSync("systemctl", [...where, "enable", "ssh.service"], { stdio: "pipe" });
+}

@@ -1,0 +1,127 @@
+/**
+ * Lists and removes the ways to log in to the operating system.
+ *
+ * @source passwd(5), shadow(5), and sshd(8), "AUTHORIZED_KEYS FILE FORMAT"
+ */
+import { execFileSync, spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { lstatSync, rmSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { DAY_MS } from "../../agent/core/units.ts";
+import type { Login } from "../../agent/ports/remoteAccess.ts";
+import { asUser, type Owner } from "../firstBoot/asUser.ts";
+import { syncFolder, textIfAny } from "../firstBoot/durableFile.ts";
+import { SSH_KEYS } from "../firstBoot/system.ts";
+
+type Account = Owner & { readonly name: string; readonly home: string; readonly hasPassword: boolean };
+
+/** sshd reads these files in a home directory by default. */
+const HOME_KEY_FILES = [".ssh/authorized_keys", ".ssh/authorized_keys2"];
+/** @source raspberrypi/rpi-imager, src/customization_generator.h (commit 72ad1179) */
+const CONNECT_SETTINGS = ".config/com.raspberrypi.connect";
+const NO_SHELL = /\/(nologin|false|sync)$/;
+/** A key may follow options. Its data begins with the length of its type, which is AAAA in base64. */
+const KEY = /(?:^|\s)(?:ssh|ecdsa|sk)-\S+\s+(AAAA[A-Za-z0-9+/]+=*)\s*(.*)$/;
+/** This holds several hundred keys. */
+const MAX_KEY_FILE_BYTES = 262_144;
+const MAX_COMMENT_CHARACTERS = 100;
+
+/** Lists the accounts that have a password, an SSH key or Raspberry Pi Connect. `root` stands for `/`. */
+export async function listLogins(root: string, nowMs: number): Promise<readonly Login[]> {
+  const logins: Login[] = [];
+  for (const account of usableAccounts(root, nowMs)) {
+    const login = await loginOf(root, account);
+    if (login.hasPassword || login.keys.length > 0 || login.hasConnect) logins.push(login);
+  }
+  return logins;
+}
+
+/** Ends every login that {@link listLogins} finds, with its open sessions. The accounts keep their other files. */
+export async function removeLogins(root: string, nowMs: number): Promise<void> {
+  for (const account of usableAccounts(root, nowMs)) {
+    // A repeated call skips an expired account, so the expiry comes last.
+    await asUser(account, async () => {
+      for (const name of [...HOME_KEY_FILES, CONNECT_SETTINGS]) remove(join(root, account.home, name));
+    });
+    remove(join(root, SSH_KEYS, account.name));
+
+    // An expired account is refused whatever else vouches for it. Root must not expire, because cron runs as root.
+    const expiry = account.uid === 0 ? [] : ["--expiredate", "1"];
+    const prefix = root === "/" ? [] : ["--prefix", root];
+    execFileSync("usermod", [...prefix, "--password", "!", ...expiry, account.name], { stdio: "pipe" });
+
+    // loginctl fails for an account without a session, so its status says nothing.
+    if (root === "/")
+      for (const verb of ["disable-linger", "terminate-user"]) spawnSync("loginctl", [verb, account.name]);
+  }
+}
+
+/** Returns the accounts that have a shell and have not expired. */
+function usableAccounts(root: string, nowMs: number): readonly Account[] {
+  const shadows = rowsOf(join(root, "etc/shadow"));
+  return rowsOf(join(root, "etc/passwd")).flatMap(
+    ([name = "", ownHash, uid, gid, , home = "", shell = ""]) => {
+      const [, hash = ownHash ?? "", , , , , , expiresOnDay] = shadows.find(([one]) => one === name) ?? [];
+      const hasExpired = Number(expiresOnDay) > 0 && Number(expiresOnDay) * DAY_MS <= nowMs;
+      if (NO_SHELL.test(shell) || hasExpired) return [];
+
+      // An empty hash needs no password at all, so it counts as one.
+      return { name, uid: Number(uid), gid: Number(gid), home, hasPassword: !/^([!*]|x$)/.test(hash) };
+    },
+  );
+}
+
+async function loginOf(root: string, account: Account): Promise<Login> {
+  const { name, home, hasPassword } = account;
+  const managed = keysIn(join(root, SSH_KEYS, name));
+
+  // The account can put links into its home directory, which root must not follow.
+  return asUser(account, async () => ({
+    account: name,
+    hasPassword,
+    keys: [...HOME_KEY_FILES.flatMap((file) => keysIn(join(root, home, file))), ...managed],
+    hasConnect: exists(join(root, home, CONNECT_SETTINGS)),
+  }));
+}
+
+function keysIn(path: string): Login["keys"] {
+  let text: string;
+  try {
+    text = textIfAny(path, MAX_KEY_FILE_BYTES) ?? "";
+  } catch {
+    // sshd may still accept keys from this file.
+    return [{ fingerprint: null, comment: path }];
+  }
+
+  return text.split("\n").flatMap((line) => {
+    const [, data, comment = ""] = KEY.exec(line.trim()) ?? [];
+    if (data === undefined || line.trim().startsWith("#")) return [];
+
+    const hash = createHash("sha256").update(Buffer.from(data, "base64")).digest("base64");
+    return {
+      fingerprint: `SHA256:${hash.replace(/=+$/, "")}`,
+      comment: comment.slice(0, MAX_COMMENT_CHARACTERS),
+    };
+  });
+}
+
+function rowsOf(path: string): readonly (readonly string[])[] {
+  const lines = (textIfAny(path) ?? "").split("\n");
+  return lines.filter((line) => line.includes(":")).map((line) => line.split(":"));
+}
+
+/** `existsSync` would check with root's rights, which do not reach into a home directory without capabilities. */
+function exists(path: string): boolean {
+  try {
+    return Boolean(lstatSync(path));
+  } catch {
+    return false;
+  }
+}
+
+function remove(path: string): void {
+  if (!exists(path)) return;
+
+  rmSync(path, { recursive: true });
+  syncFolder(dirname(path));
+}

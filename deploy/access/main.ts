@@ -1,0 +1,41 @@
+/**
+ * `access.js card` handles a prepared card's boot partition. `access.js request` reads one request of the web UI from
+ * standard input, and prints the answer as JSON. Both run as root.
+ */
+import { runProgram, usageError } from "../deployError.ts";
+import { answerRequest, REQUESTS } from "./answerRequest.ts";
+import { retireCloudInit, takeSshKey } from "./bootPartition.ts";
+
+const USAGE = "access.js card|request [ROOT]";
+const MAX_REQUEST_BYTES = 32;
+
+await runProgram(async () => {
+  const [command, root = "/", ...others] = process.argv.slice(2);
+  if (others.length > 0 || (command !== "card" && command !== "request"))
+    throw usageError("unknown argument", USAGE);
+
+  if (command === "card") {
+    retireCloudInit(root);
+    return takeSshKey(root);
+  }
+
+  const line = await firstLine();
+  const request = REQUESTS.find((one) => `${one}\n` === line);
+  if (request === undefined) throw usageError("unknown request", `send one of ${REQUESTS.join(", ")}`);
+  console.log(JSON.stringify(await answerRequest(root, request, Date.now())));
+});
+
+/** Standard output is the same socket, so the input is left open. */
+function firstLine(): Promise<string> {
+  return new Promise((resolve) => {
+    let text = "";
+    process.stdin.on("end", () => resolve(text));
+    process.stdin.on("data", (chunk: Buffer) => {
+      text += chunk.toString("latin1");
+      if (!text.includes("\n") && text.length <= MAX_REQUEST_BYTES) return;
+
+      process.stdin.pause().unref();
+      resolve(text);
+    });
+  });
+}

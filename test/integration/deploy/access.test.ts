@@ -1,0 +1,202 @@
+/**
+ * Root's program for the installer's access, on a temporary system with the real usermod, systemctl and ssh-keygen. It
+ * runs behind a socket, with the capabilities of its unit.
+ */
+import { execFileSync, spawn } from "node:child_process";
+import { generateKeyPairSync } from "node:crypto";
+import { once } from "node:events";
+import * as fs from "node:fs";
+import { dirname, join } from "node:path";
+import { buildSync } from "esbuild";
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { socketRemoteAccess } from "../../../agent/adapters/systemd/socketRemoteAccess.ts";
+import type { RemoteAccess } from "../../../agent/ports/remoteAccess.ts";
+import { trustedKeys } from "../../../deploy/update/trustedKeys.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { until } from "../../support/base/until.ts";
+import { writeImagerCard } from "../../support/deploy/imagerCard.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
+
+const WHAT = "the installer's access";
+const REPOSITORY = join(import.meta.dirname, "../../..");
+const HASH = "$5$madeup$0000000000000000000000000000000000000000000";
+const TIMER = "etc/systemd/system/timers.target.wants/edso-update.timer";
+const [PROGRAM] = buildSync({
+  entryPoints: [join(REPOSITORY, "deploy/access/main.ts")],
+  bundle: true,
+  platform: "node",
+  format: "esm",
+  banner: { js: 'const require = process.getBuiltinModule("module").createRequire(import.meta.url);' },
+  write: false,
+}).outputFiles;
+
+type Key = Readonly<Record<"line" | "fingerprint", string>>;
+type System = {
+  readonly root: string;
+  readonly ask: RemoteAccess;
+  readonly key: Key;
+  write(path: string, text: string): void;
+  read(path: string): string;
+  /** Does what edso-access.service does at a start. */
+  start(): void;
+};
+
+/** Returns the command of a unit, limited to that unit's capabilities. */
+function commandOf(unit: string, root: string): string[] {
+  const text = fs.readFileSync(join(REPOSITORY, "systemd", unit), "utf8");
+  const capabilities = /^CapabilityBoundingSet=(.*)$/m.exec(text)![1]!.match(/(?<=CAP_)\w+/g) ?? [];
+  const bounds = ["-all", ...capabilities.map((name) => `+${name.toLowerCase()}`)].join();
+  const command = /^ExecStart=.*\/access\.js (\w+)$/m.exec(text)![1]!;
+  return [`--bounding-set=${bounds}`, process.execPath, join(root, "access.mjs"), command, root];
+}
+
+function newSshKey(root: string, comment: string): Key {
+  const path = join(root, comment);
+  execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-C", comment, "-f", path]);
+  const [, fingerprint = ""] = `${execFileSync("ssh-keygen", ["-l", "-f", path])}`.split(" ");
+  return { line: fs.readFileSync(`${path}.pub`, "utf8").trim(), fingerprint };
+}
+
+const newUpdateKey = () =>
+  `${generateKeyPairSync("ed25519").publicKey.export({ type: "spki", format: "pem" })}`;
+
+/** Lays out a card as cloud-init and the installation of 0.4.0 leave it. */
+function withCard(use: (system: System) => Promise<void>): Promise<void> {
+  return withTemporaryDirectory(async (root) => {
+    const write = (path: string, text: string) => {
+      fs.mkdirSync(dirname(join(root, path)), { recursive: true });
+      fs.writeFileSync(join(root, path), text, { mode: 0o644 });
+    };
+    const key = newSshKey(root, "laptop");
+    fs.mkdirSync(join(root, "boot/firmware"), { recursive: true });
+    writeImagerCard(join(root, "boot/firmware"), { passwordHash: HASH, sshKey: key.line });
+    const files = {
+      "access.mjs": PROGRAM!.text,
+      "var/lib/edso-card/begun": "",
+      "etc/passwd": `root:x:0:0::/root:/bin/bash
+sync:x:4:65534::/bin:/bin/sync
+edso:x:990:990::/var/lib/edso:/usr/sbin/nologin
+installer:x:1000:1000::/home/installer:/bin/bash\n`,
+      "etc/shadow": `root:*:20000:0:99999:7:::\nsync:*:20000::::::\nedso:!*:20000::::::\ninstaller:${HASH}:20000:0:99999:7:::\n`,
+      "etc/group": "root:x:0:\nshadow:x:42:\n",
+      "root/.ssh/authorized_keys": `no-port-forwarding,command="echo 'Please log in as installer';exit 142" ${key.line}\n`,
+      "home/installer/.ssh/authorized_keys": `# ${key.line}\n${key.line}\n`,
+      "home/installer/.config/com.raspberrypi.connect/auth.key": "a token",
+      "home/installer/notes.txt": "kept",
+      "usr/lib/edso/update-keys/0123.pub": newUpdateKey(),
+      "etc/edso/update-keys/own.pub": newUpdateKey(),
+      "usr/lib/systemd/system/edso-update.timer": "[Install]\nWantedBy=timers.target\n",
+      "usr/lib/systemd/system/ssh.service": "[Install]\nWantedBy=multi-user.target\n",
+    };
+    for (const [path, text] of Object.entries(files)) write(path, text);
+    const prepare = `chmod 755 . && chown -R 1000:1000 home/installer && chmod 700 home/installer root &&
+      chown 0:42 etc/shadow && chmod 640 etc/shadow && systemctl --root=. enable edso-update.timer`;
+    execFileSync("sh", ["-c", prepare], { cwd: root, stdio: "pipe" });
+
+    const path = join(root, "access.sock");
+    const service = ["setpriv", ...commandOf("edso-access-request@.service", root)];
+    const socket = spawn("systemd-socket-activate", ["--inetd", "--accept", "-l", path, ...service], {
+      env: { ...process.env, SYSTEMD_LOG_LEVEL: "info", SYSTEMD_LOG_TARGET: "console" },
+      stdio: ["ignore", "ignore", "pipe"],
+    });
+    const closed = once(socket, "close");
+    let logged = "";
+    socket.stderr.on("data", (chunk) => {
+      logged += chunk;
+    });
+
+    try {
+      await until("the socket listens", () => logged.includes("Listening on"));
+      const read = (name: string) => fs.readFileSync(join(root, name), "utf8");
+      const start = () => void execFileSync("setpriv", commandOf("edso-access.service", root));
+      await use({ root, key, write, read, start, ask: socketRemoteAccess(path) });
+    } catch (error) {
+      throw Object.assign(error as Error, { message: `${(error as Error).message}\n${logged}` });
+    } finally {
+      socket.kill();
+      await closed;
+    }
+  });
+}
+
+const done = (logins: readonly object[], updateKeys: readonly string[], canRemoveLogins = true) => ({
+  kind: "done",
+  access: { logins, canRemoveLogins, updateKeys },
+});
+
+test("the household sees and removes all access, and only the card gives it to a new installer", () =>
+  withCard(async ({ root, key, ask, write, read, start }) => {
+    const keys = [{ fingerprint: key.fingerprint, comment: "laptop" }];
+    const logins = [
+      { account: "root", hasPassword: false, keys, hasConnect: false },
+      { account: "installer", hasPassword: true, keys, hasConnect: true },
+    ];
+    assert.equal(await ask("list"), done(logins, ["0123", "own"]));
+
+    assert.equal(await ask("remove-logins"), done([], ["0123", "own"]));
+    assert.match(read("etc/shadow"), /^root:!:\d+:0:99999:7:::$.*^installer:!:\d+:0:99999:7::1:$/ms);
+    assert.equal(fs.readdirSync(join(root, "home/installer/.ssh")), []);
+    assert.equal([read("home/installer/notes.txt"), fs.statSync(join(root, "etc/shadow")).gid], ["kept", 42]);
+    assert.equal([trustedKeys(root).length, fs.readdirSync(dirname(join(root, TIMER))).length], [2, 1]);
+
+    // A later package brings its keys back.
+    assert.equal(await ask("remove-all"), done([], []));
+    write("usr/lib/edso/update-keys/4567.pub", newUpdateKey());
+    assert.throws(
+      () => trustedKeys(root),
+      (error: { code: string }) => error.code === "UPDATE_NO_KEYS",
+    );
+    assert.is(fs.lstatSync(join(root, TIMER), { throwIfNoEntry: false }), undefined);
+
+    const next = newSshKey(root, "successor");
+    write("boot/firmware/ssh-key.pub", `${next.line}\r\n`);
+    start();
+    write("etc/edso/update-keys/successor.pub", newUpdateKey());
+    const successor = { ...logins[0], keys: [{ fingerprint: next.fingerprint, comment: "successor" }] };
+    assert.equal(await ask("list"), done([successor], ["successor"]));
+    assert.ok(fs.lstatSync(join(root, "etc/systemd/system/multi-user.target.wants/ssh.service")));
+
+    await ask("remove-all");
+    start();
+    assert.equal(await ask("list"), done([], []), "the next start does not undo a removal");
+  }));
+
+test("a start turns cloud-init off and erases the hash in place, and reports a key that it refuses", () =>
+  withCard(async ({ root, write, read, start }) => {
+    const userData = join(root, "boot/firmware/user-data");
+    const { ino } = fs.statSync(userData);
+    const before = read("root/.ssh/authorized_keys");
+    write("boot/firmware/ssh-key.pub", read("laptop"));
+    start();
+
+    assert.is(read("etc/cloud/cloud-init.disabled"), "");
+    assert.match(read("boot/firmware/user-data"), /^#cloud-config\r\n(# .*\r\n)+$/);
+    assert.is(fs.statSync(userData).ino, ino);
+    assert.match(
+      read("boot/firmware/ssh-key.txt"),
+      "No key from ssh-key.pub was added, because this is a private",
+    );
+    assert.is(read("root/.ssh/authorized_keys"), before);
+  }));
+
+test("an account's link leads root to no other file, and other computers keep their logins", () =>
+  withCard(async ({ root, ask, read }) => {
+    const folder = join(root, "home/installer/.ssh");
+    fs.rmSync(folder, { recursive: true });
+    fs.symlinkSync(join(root, "root/.ssh"), folder);
+    fs.rmSync(join(root, "var/lib/edso-card"), { recursive: true });
+    const before = read("etc/shadow");
+    assert.equal(await ask("add-key" as never), { kind: "failed" });
+
+    const answer = await ask("remove-all");
+    if (answer.kind !== "done") return assert.unreachable();
+    const { logins, updateKeys, canRemoveLogins } = answer.access;
+    assert.equal([logins.length, updateKeys, canRemoveLogins, read("etc/shadow")], [2, [], false, before]);
+    assert.equal(logins[1]?.keys[0], { fingerprint: null, comment: join(folder, "authorized_keys") });
+    assert.match(read("boot/firmware/user-data"), HASH);
+  }));
+
+if (process.getuid?.() !== 0) leaveOut(WHAT, "changing accounts needs root");
+else if (hasPrograms(WHAT, "usermod", "ssh-keygen", "setpriv", "systemd-socket-activate")) test.run();
