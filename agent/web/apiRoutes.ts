@@ -9,6 +9,7 @@ import type { NowView } from "../api/household/now.ts";
 import { onTick } from "../base/ticks.ts";
 import { after, monotonicMs } from "../base/timers.ts";
 import { MAX_TRANSACTION_BYTES } from "../core/ledger/state/transaction.ts";
+import { checkMoves } from "./access/movesCheck.ts";
 import { visitorOf } from "./access/visitors.ts";
 import { type Audience, audienceOf } from "./apiAudiences.ts";
 import { addressOf, isFromOwnPage } from "./clients.ts";
@@ -42,7 +43,7 @@ function allowed(parts: PageParts): MiddlewareHandler {
     const { method, path } = context.req;
     const visitor = await notedVisitor(context, parts);
     if (visitor === null) return notSignedIn(context);
-    if (visitor.device !== undefined) return answerDevice(context, visitor.device, parts.modules.household);
+    if (visitor.device !== undefined) return answerController(context, visitor.device, parts);
 
     const audience = audienceOf(method, path);
     if (audience === null) return refuse(context, 404, "API_NO_SUCH_ROUTE");
@@ -60,6 +61,15 @@ function allowed(parts: PageParts): MiddlewareHandler {
       return ownTrades(context, parts);
     return next();
   };
+}
+
+/** Answers a device key, unless a move in its flat has ended it. */
+async function answerController(context: Context, device: string, parts: PageParts): Promise<Response> {
+  const fault = await checkMoves(parts).then(() => null, codeOf);
+  if (fault !== null) return refuse(context, 503, fault);
+
+  const hasEnded = (await notedVisitor(context, parts)) === null;
+  return hasEnded ? notSignedIn(context) : answerDevice(context, device, parts.modules.household);
 }
 
 /** Refuses a visitor who does not belong to the audience. */

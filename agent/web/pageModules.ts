@@ -9,6 +9,7 @@ import type { Founding } from "../ports/founding.ts";
 import type { Invitations } from "../ports/invitations.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { Outbound } from "../ports/outbound.ts";
+import type { RemoteAccess } from "../ports/remoteAccess.ts";
 import type { SettableClock } from "../ports/settableClock.ts";
 import type { Wifi } from "../ports/wifi.ts";
 import type { Sessions } from "./access/sessions.ts";
@@ -38,6 +39,7 @@ export type PageModules = {
   readonly bills: BillModules;
   readonly updates: RequestedUpdates;
   readonly wifi: Wifi;
+  readonly remoteAccess: RemoteAccess;
   readonly outbound: Outbound;
   readonly dataDirectory: string;
   readonly hostname: string;

@@ -3,6 +3,7 @@
 import type { Context, Hono, MiddlewareHandler } from "hono";
 import type * as z from "zod";
 import { signInByCode } from "./access/codeSignIn.ts";
+import { setupStateFor } from "./access/measurements.ts";
 import { auditOf, isInstaller } from "./access/visitors.ts";
 import { attachAs } from "./attachment.ts";
 import { refuse, withValidBody } from "./guards.ts";
@@ -37,11 +38,10 @@ type Serve = <Asked>(
 
 /** Registers the routes below `base`. Call it last, because it refuses all other paths without a setup session. */
 export function serveSetup(app: Hono, parts: PageParts, base: string): void {
-  const { installer } = parts;
   app.post(`${base}/session`, sessionRoute(parts));
   // Having no session yet is normal, so respond with null instead of an error that the browser would log.
   app.get(`${base}/state`, async (context) =>
-    context.json((await isInstaller(context, parts)) ? await installer.state() : null),
+    context.json((await isInstaller(context, parts)) ? await setupStateFor(context, parts) : null),
   );
   app.use(`${base}/*`, signedIn(parts));
   const serve: Serve = (name, schema, act) =>
@@ -49,7 +49,7 @@ export function serveSetup(app: Hono, parts: PageParts, base: string): void {
       `${base}/${name}`,
       withValidBody(schema, async (context, asked) => {
         const extraState = await act(asked, context);
-        return context.json({ ...(await installer.state()), ...extraState });
+        return context.json({ ...(await setupStateFor(context, parts)), ...extraState });
       }),
     );
   serveFounding(serve, parts);
@@ -116,7 +116,7 @@ function sessionRoute(parts: PageParts): (context: Context) => Promise<Response>
     const refusal = await parts.owner.change(async () =>
       signInByCode(context, parts, { role: "setup", typed, code: await parts.modules.claimCode(), lockout }),
     );
-    return refusal ?? context.json(await parts.installer.state());
+    return refusal ?? context.json(await setupStateFor(context, parts));
   });
 }
 

@@ -1,12 +1,15 @@
 /** Follows the dashboard's guide to passwords in Chromium, at phone size. */
+import { appendFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
+import type { RemoteAccess } from "../../agent/ports/remoteAccess.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 import { ownerCommand, PASSWORD } from "../support/web/accessWorld.ts";
-import { householdIn, withPage } from "../support/web/pageWorld.ts";
+import { householdIn, OWN_CODE, withPage } from "../support/web/pageWorld.ts";
 
 const SECOND = "lantern meadow cobalt";
 const THIRD = "quince saddle orbit";
@@ -86,5 +89,39 @@ if (hasPrograms("access in the browser", "chromium"))
         },
       ),
     ));
+
+if (hasPrograms("the installer's access in the browser", "chromium"))
+  test("a household sees its servers and its installer's access, and removes that after a warning", () =>
+    withTemporaryDirectory(async (directory) => {
+      const key = { fingerprint: `SHA256:${"W".repeat(43)}`, comment: "<b>laptop</b>" };
+      const logins = [{ account: "installer", hasPassword: true, keys: [key], hasConnect: false }];
+      let access = { logins, canRemoveLogins: true, updateKeys: ["0123456789abcdef"] };
+      const remoteAccess: RemoteAccess = async (request) => {
+        if (request === "remove-all") access = { ...access, logins: [], updateKeys: [] };
+        return { kind: "done", access };
+      };
+      const household = householdIn(directory, { isInStreet: () => true });
+      const browser = await Chromium.start();
+      await withPage({ directory, household, remoteAccess }, async ({ url }) => {
+        const installer = await browser.open(`${url}/#code=${OWN_CODE}`, PHONE);
+        await installer.press("Sign out");
+        await installer.sees("Enter the gateway’s setup code");
+
+        const phone = await browser.open(`${url}/#/start/${await ownerCommand(directory, "code")}`, PHONE);
+        await appendFile(join(directory, "edso.yaml"), 'mqtt: { url: "mqtt://broker.example" }\n');
+        await phone.does(["Password", PASSWORD], ["Confirm password", PASSWORD], "Set password");
+        await keptCode(phone);
+        await phone.go(`${url}/#/data`);
+        for (const text of ["broker.example", "<b>laptop</b>", "0123456789abcdef"]) await phone.sees(text);
+        await phone.press("Let the setup code read my meters for a day");
+        await phone.sees("meter readings until");
+
+        await phone.press("Remove the installer’s access");
+        await phone.sees("edso gets no more updates");
+        assert.equal(await pageFlaws(phone), []);
+        await phone.does(["Your password", PASSWORD], "Remove the access");
+        await phone.sees("The gateway has no login and no update key.");
+      }).finally(() => browser.close());
+    }));
 
 test.run();

@@ -42,7 +42,7 @@ export async function requireHttps({ files, audit }: OwnerAccess, requiresHttps:
 /** Takes back all access that the old password has given, and returns a new owner code. */
 export async function resetOwner({ files, audit }: OwnerAccess): Promise<string> {
   // A setup session sees the owner code once there is no password, so those sessions end before that too.
-  const endSetup = () => files.renewSetupCode().then(() => files.remove(SESSIONS_FILE));
+  const endSetup = () => files.renewSetupCode().then(() => files.write(SESSIONS_FILE, []));
   await endSetup();
   // A power cut can have left the file of a spent owner code, which the gateway would show after an interrupted reset.
   await files.remove(CLAIM_CODE_FILE_NAME);

@@ -12,6 +12,7 @@ import { COMMUNITY_DIRECTORY, isCommunity } from "../../config/stored/communityF
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { LOST_SERIES, METER_SERIES_FILE, MQTT_SENSORS_FILE } from "../../config/stored/seriesFiles.ts";
 import type { Identity } from "../../ports/signer.ts";
+import { makeGatewayOwn } from "../access/makeGatewayOwn.ts";
 import { countBatches } from "../accounts/sepa/batchFiles.ts";
 import { configTextOf, KEYS_DIRECTORY, type StoredFile } from "./contents.ts";
 import { fillDirectory } from "./directory.ts";
@@ -75,6 +76,7 @@ export async function restoreGateway(
       state: await stateOfGateway(config),
     });
     await writeText(SCHEMA_FILE_NAME, `${JSON.stringify(configJsonSchema(), null, 2)}\n`);
+    await makeGatewayOwn(directory);
     await writeText(CONFIG_FILE_NAME, configText);
   });
   return { config, ledger };

@@ -8,6 +8,7 @@ import { existsSync } from "node:fs";
 import { readdir, rename, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { renameDurably, syncDirectory } from "../../files/durableFile.ts";
+import { makeGatewayOwn } from "../access/makeGatewayOwn.ts";
 
 /** Holds the uploaded file and the restored gateway. */
 export const RESTORING_DIRECTORY = "restoring";
@@ -44,6 +45,9 @@ export async function finishRestore(dataDirectory: string): Promise<void> {
   const { root, ready } = restoringPaths(dataDirectory);
   if (!existsSync(root)) return;
   if (existsSync(ready) && !existsSync(join(dataDirectory, GENESIS))) {
+    // The old setup code ends before the keys appear, which it could download.
+    await makeGatewayOwn(dataDirectory);
+
     const names = await readdir(ready);
     const last = [CONFIG, GENESIS].filter((name) => names.includes(name));
     for (const name of [...names.filter((one) => !last.includes(one)), ...last]) {

@@ -6,7 +6,7 @@
 
 import { readFile } from "node:fs/promises";
 import { Turns } from "../../base/turns.ts";
-import { ownClaimCode, renewClaimCode } from "../../config/stored/claimCodeFile.ts";
+import { ownClaimCode } from "../../config/stored/claimCodeFile.ts";
 import { forgetOfferedTerms, keepOfferedTerms } from "../../config/stored/recordConsentFiles.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { decode, encode } from "../../core/codec.ts";
@@ -36,6 +36,7 @@ import { SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
 import { createDurably } from "../../files/durableFile.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
+import { makeGatewayOwn } from "../access/makeGatewayOwn.ts";
 import { keepOwnFounder, readHomes, readOwnFounder } from "./foundingFiles.ts";
 import { isLocalAddress } from "./localAddress.ts";
 import { genesisPath, householdOf, isInStreet, type OwnGateway } from "./ownGateway.ts";
@@ -221,7 +222,7 @@ export class FounderRequestHandler {
       throw new Refused("GENESIS_REFUSED");
     // Never overwrite a genesis that this gateway has obtained in the meantime.
     if (!(await createDurably(path, note.content))) throw new Refused("IN_STREET");
-    await renewClaimCode(dataDirectory, gateway.drawBytes(SHORT_CODE_BYTES));
+    await makeGatewayOwn(dataDirectory);
     logger.info("founding.joined", { founder: founder.name, microgridId: founder.microgridId });
     return kept;
   }

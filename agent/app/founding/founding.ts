@@ -2,7 +2,6 @@
 
 import { join } from "node:path";
 import { Turns } from "../../base/turns.ts";
-import { renewClaimCode } from "../../config/stored/claimCodeFile.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { forgetOfferedTerms, withdrawConsent } from "../../config/stored/recordConsentFiles.ts";
 import { SEALED_KEY_FILE_NAME } from "../../config/stored/sealedKeyFileName.ts";
@@ -12,10 +11,10 @@ import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { type ConsentNeed, isConsentNeeded, recordOfferOf } from "../../core/membership/recordOffer.ts";
-import { SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
 import { createDurably, replaceDurably } from "../../files/durableFile.ts";
 import type { CreatedStreet, Founding, Neighbour, StreetTerms } from "../../ports/founding.ts";
 import type { Identity } from "../../ports/signer.ts";
+import { makeGatewayOwn } from "../access/makeGatewayOwn.ts";
 import { freeSequenceOf, submitChanges } from "../admin/submitChanges.ts";
 import { deliver, deliverTo, outstandingHomes, renewedOrSame } from "./deliver.ts";
 import { forgetFounding, forgetOwnFounder, type Home, keepHome, readHomes } from "./foundingFiles.ts";
@@ -133,7 +132,7 @@ async function begin(
     await becomeTreasurer(options, members[0], admin.identity).catch((error: unknown) =>
       logger.error("founding.no-treasurer", error),
     );
-  await renewClaimCode(dataDirectory, gateway.drawBytes(SHORT_CODE_BYTES));
+  await makeGatewayOwn(dataDirectory);
   logger.info("founding.begun", { microgridId, members: members.length });
   await deliver(options);
   return { microgridId, members: members.map(({ body }) => body.name), sealedAdminKey };

@@ -8,7 +8,7 @@ import { AppError, usageError } from "../failures/appError.ts";
 import { type EvccDevices, evccConfig, evccDevices } from "./evccConfig.ts";
 import { homeAssistantPackage, packageName, type SwitchedDevice } from "./homeAssistantPackage.ts";
 
-export type ControlledGateway = Pick<GatewayAccess, "agentClient"> & {
+export type ControlledGateway = Pick<GatewayAccess, "agentClient" | "nowMs"> & {
   readonly config: Config;
   /** It is called once everything else has been checked. */
   owner(): OwnerAccess;
@@ -90,8 +90,8 @@ export async function deviceKey(device: string, gateway: ControlledGateway): Pro
   return newKey(device, gateway);
 }
 
-function newKey(device: string, { owner }: ControlledGateway): Promise<string> {
-  return createKey(owner(), keyNameOf(device), { device });
+function newKey(device: string, { owner, nowMs }: ControlledGateway): Promise<string> {
+  return createKey(owner(), keyNameOf(device), { device, createdAtMs: nowMs() });
 }
 
 function keyNameOf(device: string): string {

@@ -171,13 +171,17 @@ function printCode(code: string, { terminal }: BaseDependencies): void {
 
 async function printKey(name: string, flags: KeyFlags, dependencies: BaseDependencies): Promise<void> {
   if (!KEY_NAME.test(name)) throw usageError("invalid key name", "use 1 to 60 characters on one line");
-  const key = await createKey(ownerAccessOf(flags, dependencies, "owner"), name, rightOf(flags));
+  const key = await createKey(
+    ownerAccessOf(flags, dependencies, "owner"),
+    name,
+    rightOf(flags, dependencies.nowMs()),
+  );
   dependencies.terminal.out(`${key}\n`);
   dependencies.terminal.error('Send it as "Authorization: Bearer KEY". It will not be shown again.\n');
 }
 
-function rightOf({ device, home, light, change }: KeyFlags): KeyRight {
-  if (device !== undefined) return { device: deviceOption(device) };
+function rightOf({ device, home, light, change }: KeyFlags, nowMs: number): KeyRight {
+  if (device !== undefined) return { device: deviceOption(device), createdAtMs: nowMs };
   if (home === true) return "home";
   if (light === true) return "light";
   return change === true ? "change" : "look";

@@ -7,6 +7,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
+import { makeGatewayOwn } from "../../app/access/makeGatewayOwn.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { payerOfFile } from "../../config/policy/compileTariff.ts";
 import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
@@ -162,6 +163,7 @@ async function finish(
   { terminal }: MeterDependencies,
   [made, ...next]: readonly string[],
 ): Promise<void> {
+  await makeGatewayOwn(directory);
   await replaceDurably(join(directory, GENESIS_FILE_NAME), genesis, { mode: 0o644 });
   const code = await new OwnerFiles(directory, randomBytes).firstCode();
   const owner = code === null ? [] : [`  owner code ${code} (use it once to set the web UI's password)`];

@@ -2,6 +2,7 @@
 
 import manifest from "../../../package.json" with { type: "json" };
 import { outboundProcess } from "../../adapters/outbound/outboundProcess.ts";
+import { socketRemoteAccess } from "../../adapters/systemd/socketRemoteAccess.ts";
 import { socketUpdater } from "../../adapters/systemd/socketUpdater.ts";
 import { socketWifi } from "../../adapters/systemd/socketWifi.ts";
 import { RequestedUpdates } from "../../app/update/requestedUpdates.ts";
@@ -17,7 +18,7 @@ export function ownerPages(
   place: PagePlace,
 ): Pick<
   PageModules,
-  "settings" | "meters" | "recovery" | "admin" | "bills" | "updates" | "wifi" | "outbound"
+  "settings" | "meters" | "recovery" | "admin" | "bills" | "updates" | "wifi" | "remoteAccess" | "outbound"
 > {
   return {
     outbound: outboundProcess(place),
@@ -25,6 +26,8 @@ export function ownerPages(
     meters: meterModules(place),
     recovery: recoveryModules(place),
     admin: adminModules(place),
+    // The owner of a demo or of a second gateway on this computer must not reach the service's logins.
+    remoteAccess: place.isService ? socketRemoteAccess() : async () => ({ kind: "unavailable" }),
     bills: billModules(place),
     updates: new RequestedUpdates(socketUpdater(), manifest.version),
     wifi: socketWifi(place.isService ? "/" : null),

@@ -13,13 +13,7 @@ import { SHORT_CODE_BYTES, type ShortCode, showShortCode } from "../../core/memb
 import { removeDurably, replaceDurably } from "../../files/durableFile.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
-import {
-  CLAIM_CODE_FILE_NAME,
-  LABEL_CODE_FILE_NAME,
-  ownClaimCode,
-  renewClaimCode,
-  storedClaimCode,
-} from "./claimCodeFile.ts";
+import { CLAIM_CODE_FILE_NAME, ownClaimCode, renewClaimCode, storedClaimCode } from "./claimCodeFile.ts";
 
 export const OWNER_DIRECTORY = "owner";
 /** Maximum number of API keys, which is more than a household needs. */
@@ -44,12 +38,22 @@ const choices = z.object({
   isOpen: z.boolean(),
   keepsProfile: z.boolean(),
   requiresHttps: z.boolean().default(false),
-  keys: z.array(z.object({ name: z.string(), hash: z.string(), right: z.enum(["look", "change"]) })),
+  /** When the owner allowed the setup code to read measurements for a day. */
+  setupReadsFromMs: z.int().nullable().default(null),
+  keys: z.array(
+    z.object({
+      name: z.string(),
+      hash: z.string(),
+      right: z.enum(["look", "change"]),
+      /** Only a device key has it, so that a later move in its flat can end it. */
+      createdAtMs: z.int().optional(),
+    }),
+  ),
 });
 export type OwnerChoices = Readonly<z.infer<typeof choices>>;
 export type Right = OwnerChoices["keys"][number]["right"];
 /** What a new key is valid for: a right to the whole street, the own home, a light node, or one device. */
-export type KeyRight = Right | "home" | "light" | { readonly device: string };
+export type KeyRight = Right | "home" | "light" | { readonly device: string; readonly createdAtMs?: number };
 /** Whose data a stored key may read. */
 export type KeyScope = "street" | "home" | "light" | "device";
 
@@ -63,12 +67,13 @@ const DEFAULT_CHOICES: OwnerChoices = {
   isOpen: false,
   keepsProfile: true,
   requiresHttps: false,
+  setupReadsFromMs: null,
   keys: [],
 };
 
 /** Thrown when the owner's settings cannot be stored. */
 export class OwnerError extends AgentError<
-  "OWNER_UNWRITABLE" | "OWNER_TOO_MANY_KEYS" | "OWNER_CERTIFICATE_INVALID"
+  "OWNER_UNWRITABLE" | "OWNER_TOO_MANY_KEYS" | "OWNER_CERTIFICATE_INVALID" | "OWNER_INSTALLER_NOT_REMOVED"
 > {}
 
 /** Reads and writes the owner's files. Methods that write throw {@link OwnerError}. */
@@ -119,20 +124,8 @@ export class OwnerFiles {
   }
 
   /** Replaces the gateway's setup code, which the owner's session shows. */
-  renewSetupCode(): Promise<void> {
-    return this.#writing(() => renewClaimCode(this.dataDirectory, this.#draw(SHORT_CODE_BYTES)));
-  }
-
-  /**
-   * Ends what the label of a prepared card has opened. Such a session also shows the code that has replaced the label's.
-   * The label's file goes last, so that an interrupted call is repeated.
-   */
-  async endLabelAccess(endSessions: () => Promise<void>): Promise<void> {
-    const { dataDirectory } = this;
-    if ((await storedClaimCode(dataDirectory, LABEL_CODE_FILE_NAME)) === null) return;
-    await this.renewSetupCode();
-    await endSessions();
-    await this.#writing(() => removeDurably(join(dataDirectory, LABEL_CODE_FILE_NAME)));
+  async renewSetupCode(): Promise<void> {
+    await this.#writing(() => renewClaimCode(this.dataDirectory, this.#draw(SHORT_CODE_BYTES)));
   }
 
   /** Stores choices with a new password. The same write ends the owner code. */
@@ -150,7 +143,12 @@ export class OwnerFiles {
     if (others.filter(({ hash }) => (deviceOfHash(hash) !== null) === isForDevice).length >= maxKeys)
       throw new OwnerError("OWNER_TOO_MANY_KEYS", { maxKeys });
     const key = `edso_${toHex(this.#draw(KEY_BYTES))}`;
-    await this.choose({ keys: [...others, { name, ...storedKey(key, right) }] });
+    await this.choose({
+      keys: [
+        ...others,
+        { name, ...storedKey(key, right), ...(isForDevice && { createdAtMs: right.createdAtMs }) },
+      ],
+    });
     return key;
   }
 

@@ -6,6 +6,11 @@ export const DEVICE_NAME_FORM =
 /** The gateway claims under this name for the loadpoints of the evcc that it polls. */
 export const EVCC_DEVICE = "evcc";
 
+/** Returns the name of the flat that a device of a site would belong to. A flat's name cannot contain an underscore. */
+export function flatNameOf(device: string): string {
+  return device.replace(/_.*/, "");
+}
+
 /** Converts a name as Home Assistant does for an entity id. */
 export function entitySlug(name: string): string {
   return name.replace(/[-_]+/g, "_").replace(/_$/, "");

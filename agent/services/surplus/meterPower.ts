@@ -4,9 +4,11 @@
  *
  * @source docs/reference/protocol/surplus.md, "The home's power"
  */
+
 import { isAgentError } from "../../core/errors.ts";
 import { MAIN_NAME } from "../../core/membership/meteringPoints.ts";
 import { boundaryToleranceMs } from "../../core/metering/interval.ts";
+import { flatNameOf } from "../../core/surplus/deviceNames.ts";
 import type { SurplusTiming } from "../../core/surplus/timing.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { MeteringPointMeter } from "../metering/meteringPoints.ts";
@@ -102,8 +104,7 @@ export class MeterPower {
   }
 
   #flatOf(device: string): readonly MeteringPointMeter[] {
-    // The name of a metering point cannot contain an underscore.
-    const [name] = device.split("_");
+    const name = flatNameOf(device);
     return this.#flats.filter(({ point }) => point === name);
   }
 

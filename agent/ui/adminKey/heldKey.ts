@@ -6,7 +6,7 @@
  */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { owner } from "../frame/session.ts";
+import { endedSignIns, owner } from "../frame/session.ts";
 
 export type HeldSecrets = {
   /** The admin key file in base64. */
@@ -29,6 +29,7 @@ let sitting = 0;
 
 for (const input of ["pointerdown", "keydown", "click"]) addEventListener(input, noteActivity, true);
 addEventListener("pagehide", forgetSecrets);
+endedSignIns.subscribe(forgetSecrets);
 owner.subscribe((next) => {
   if ((session.right === "change" && next.right !== "change") || (session.isInstaller && !next.isInstaller))
     forgetSecrets();

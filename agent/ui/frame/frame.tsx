@@ -4,7 +4,7 @@ import type { ComponentChildren, VNode } from "preact";
 import { Icon } from "../home/components.tsx";
 import { homeName, isLost, lastEvent } from "../home/live.ts";
 import { t } from "../home/messages.ts";
-import { actAsOwner, faultOf } from "../home/owner.ts";
+import { signOut } from "../home/owner.ts";
 import { useAction } from "../shared/action.ts";
 import { Button, type Children, FormFault, LinkButton } from "../shared/form.tsx";
 import { isolateName, number } from "../shared/format.ts";
@@ -93,14 +93,13 @@ function tabLink({ href, name, icon, isCurrent }: Tab): VNode {
 function Footer({ guide, linksAdmin }: Readonly<{ guide: string; linksAdmin: boolean }>): VNode {
   const action = useAction();
   const timeLapse = lastEvent.value?.street?.timeLapse ?? 1;
-  const signOut = () => action.run(async () => faultOf(await actAsOwner("sign-out")));
   return (
     <footer>
       {timeLapse > 1 && <p>{t.timeLapse(number(timeLapse))}</p>}
       <HelpLink guide={guide} />
       {linksAdmin && <LinkButton kind="link" href={AREAS.admin} text={t.areas.admin} />}
-      {right.value === "change" && (
-        <Button kind="link" onClick={signOut}>
+      {(right.value === "change" || owner.value.isInstaller) && (
+        <Button kind="link" onClick={() => action.run(signOut)}>
           {t.signOut}
         </Button>
       )}

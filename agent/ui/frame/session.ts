@@ -17,7 +17,23 @@ export const owner = signal<OwnerState>({
 });
 export const right = computed(() => owner.value.right);
 
+/** Counts how often a sign-out or a new password, in any tab of this browser, has ended what was signed in. */
+export const endedSignIns = signal(0);
+
 let finishedActions = 0;
+
+// The tabs share their cookies, so no answer of the gateway tells a tab that another has changed the password.
+const tabs = globalThis.window?.BroadcastChannel && new BroadcastChannel("edso session");
+tabs?.addEventListener("message", () => {
+  endedSignIns.value += 1;
+  void refreshOwner();
+});
+
+/** Makes every tab of this browser forget the secrets that it holds. */
+export function endSignIn(): void {
+  endedSignIns.value += 1;
+  tabs?.postMessage(null);
+}
 
 /** Takes the state that an action has led to, such as a sign-in. */
 export function changeOwner(state: OwnerState): void {

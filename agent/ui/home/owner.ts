@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
-import { changeOwner, refreshOwner } from "../frame/session.ts";
+import { changeOwner, endSignIn, refreshOwner } from "../frame/session.ts";
 import { type Answer, act } from "../gateway.ts";
 import type { Fault } from "../shared/action.ts";
 import { t } from "./messages.ts";
@@ -19,6 +19,13 @@ export async function actAsOwner(action: string, facts: object = {}): Promise<An
     changeOwner(state);
   }
   return answer;
+}
+
+/** Ends the owner's session and the setup session of this browser. */
+export async function signOut(): Promise<Fault | null> {
+  const fault = faultOf(await actAsOwner("sign-out"));
+  if (fault === null) endSignIn();
+  return fault;
 }
 
 /** Returns the message for a request that failed, or null. `refusals` holds the texts by error code. */

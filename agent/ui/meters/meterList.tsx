@@ -18,13 +18,14 @@ export const METERS_API = "/page/v1/meters";
 export const REQUEST_URL = `${METERS_API}/request`;
 
 export function MeterList(page: PageData<MetersView>): VNode {
-  const { meters, request, isWritable, canAdd } = page.value;
-  const canChange = isWritable && meters.length > 0;
+  const { meters, request, isWritable, canAdd, readsMeasurements } = page.value;
+  const canChange = isWritable && readsMeasurements && meters.length > 0;
   return (
     <>
       <Title text={texts.title} />
       {meters.length === 0 && <p class="lead">{texts.site}</p>}
       {!isWritable && <Notice title={texts.readOnly} text={texts.refusals.SETTINGS_READ_ONLY} />}
+      {!readsMeasurements && <Notice title={texts.private} text={texts.refusals.PAGE_MEASUREMENTS_PRIVATE} />}
       <div role="status">{request !== null && <Request {...page} request={request} />}</div>
       <ul class="meters">
         {meters.map((meter, place) => (

@@ -26,6 +26,7 @@ function Screen(page: PageData<MetersView>): VNode {
   const [, screen, subject = ""] = routeParts();
   if (screen === "approve") return <ApproveRequest hasOwnRequest={page.value.request?.kind === "unsigned"} />;
   if (screen === "replace-gateway") return <ReplaceGateway key={subject} name={subject} />;
+  if (!page.value.readsMeasurements) return <MeterList {...page} />;
   if (screen === "add" || screen === "solar")
     return <AddMeter key={screen} {...page} isSolar={screen === "solar"} />;
   const old = screen === "replace" ? page.value.meters[Number(subject)] : undefined;

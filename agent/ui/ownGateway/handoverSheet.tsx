@@ -72,6 +72,7 @@ export function HandoverSheet({ view, ...codes }: Props & Codes): VNode {
         {view.hotspot && <li>{wifiTexts.rescue(view.hotspot.name, view.hotspot.password, HOTSPOT_PAGE)}</li>}
       </ol>
       <h3>{sheet.installer}</h3>
+      <p class="quiet">{sheet.installerAccess}</p>
       <p class="contact" dir="auto">
         {view.contact}
       </p>

@@ -3,8 +3,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { recoveryCodeOf, SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
-import { forgetSecrets } from "../adminKey/heldKey.ts";
-import { owner } from "../frame/session.ts";
+import { endSignIn, owner } from "../frame/session.ts";
 import { Secret } from "../gateway.ts";
 import { Title } from "../home/components.tsx";
 import { t } from "../home/messages.ts";
@@ -77,8 +76,8 @@ export async function sendWithRecoveryCode(
   ]);
   const fault = faultOf(await actAsOwner(action, { ...facts, ...Object.fromEntries(secrets) }));
   if (fault !== null) return fault;
-  // A held password is outdated now, and an installer may have handed this tab to the household.
-  forgetSecrets();
+  // A held password is outdated now, and an installer may have handed this browser to the household.
+  endSignIn();
   void showSheet(code, typed.password);
   return null;
 }

@@ -41,7 +41,8 @@ export const deGateway: typeof enGateway = {
     incomplete:
       "Er fehlt auf dieser Kopie. Behalten Sie deshalb Ihr früheres Blatt. Ein vollständiges erstellen Sie unter „Einstellungen“ und „Zugang“.",
     setupCode: "Einrichtungscode: für den Installateur",
-    setupCodeText: "Er öffnet die Einrichtung. Lesen Sie ihn dem Installateur vor, ohne das Blatt zu zeigen.",
+    setupCodeText:
+      "Er öffnet die Einstellungen, Messwerte aber nur mit Ihrer Erlaubnis. Lesen Sie ihn dem Installateur vor, ohne das Blatt zu zeigen.",
     fingerprint: (digits) => `Das Zertifikat für HTTPS hat diesen SHA-256-Fingerabdruck: ${digits}`,
     keep: "Bewahren Sie dieses Blatt vertraulich auf. Ihre Nachbarn brauchen keinen der Codes.",
     meters: "Zähler",
@@ -64,6 +65,8 @@ export const deGateway: typeof enGateway = {
       "Wenn die Störung bleibt, wenden Sie sich an Ihren Installateur. Die Zähler zählen währenddessen weiter. Öffnen Sie den Zählerschrank nie selbst.",
     ],
     installer: "Ihr Installateur",
+    installerAccess:
+      "Ihr Installateur hat womöglich Fernzugriff. Unter „Meine Daten“ sehen und entfernen Sie ihn.",
   },
   refusals: {
     PAGE_CLOCK_SYNCHRONISED:

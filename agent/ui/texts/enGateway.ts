@@ -39,7 +39,8 @@ export const enGateway = {
     incomplete:
       "This copy lacks it, so keep your earlier sheet. You can create a complete one under Settings and Access.",
     setupCode: "Setup code: for an installer",
-    setupCodeText: "It opens the setup wizard. Read it out to an installer, and do not show the sheet.",
+    setupCodeText:
+      "It opens the settings, but no measurements unless you allow that. Read it out to an installer, and do not show the sheet.",
     fingerprint: (digits: string) => `The certificate for HTTPS has this SHA-256 fingerprint: ${digits}`,
     keep: "Keep this sheet private. Your neighbours need none of its codes.",
     meters: "Meters",
@@ -61,6 +62,7 @@ export const enGateway = {
       "If the fault remains, contact your installer. The meters keep counting in the meantime. Never open the meter cabinet yourself.",
     ],
     installer: "Your installer",
+    installerAccess: "Your installer may have remote access. You can see and remove it under My data.",
   },
   refusals: {
     PAGE_CLOCK_SYNCHRONISED:

@@ -4,10 +4,12 @@ import type { VNode } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { suggestedHome } from "../../core/membership/label.ts";
 import { Secret } from "../gateway.ts";
+import { t as homeTexts } from "../home/messages.ts";
+import { signOut } from "../home/owner.ts";
 import { t } from "../messages.ts";
 import { Title } from "../pageParts.tsx";
 import { type Fault, useAction } from "../shared/action.ts";
-import { Button, Notice } from "../shared/form.tsx";
+import { Button, FormFault, Notice } from "../shared/form.tsx";
 import { HelpLink } from "../shared/manualLinks.tsx";
 import { usePolling } from "../shared/polling.ts";
 import { replaceHash } from "../shared/route.ts";
@@ -62,7 +64,22 @@ export function SetupWizard(): VNode {
       )}
       {state && <Step state={state} />}
       <HelpLink guide="create-a-street" />
+      {state && <SignOut />}
     </main>
+  );
+}
+
+function SignOut(): VNode {
+  const action = useAction();
+  return (
+    <>
+      <p class="buttons">
+        <Button kind="link" onClick={() => action.run(() => signOut().finally(refreshState))}>
+          {homeTexts.signOut}
+        </Button>
+      </p>
+      <FormFault action={action} />
+    </>
   );
 }
 

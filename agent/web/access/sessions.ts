@@ -63,11 +63,12 @@ export class Sessions {
       mark: this.#hashOf(credential),
       sinceMs: this.#nowMs(),
     };
-    await this.#change((before) => {
+    const withAdded = (before: readonly Session[]) => {
       const all = before.filter(({ id }) => id !== replaced?.id);
       const own = all.filter(({ role, account }) => role === holder.role && account === holder.account);
       return [...all.filter((one) => own.length < MAX_SESSIONS_EACH || one !== own[0]), added];
-    }).catch((error: Error) => (isFailedDisk(error.cause) ? null : Promise.reject(error)));
+    };
+    await this.#change(withAdded, async () => {});
     return token;
   }
 
@@ -86,20 +87,32 @@ export class Sessions {
     return this.#turns.take(() => this.#current());
   }
 
-  /** @throws OwnerError `OWNER_UNWRITABLE`, in which case the sessions return when the server restarts */
+  /**
+   * Ends sessions for good. A full disk can still delete the file, and the others then last until the server stops.
+   *
+   * @throws OwnerError `OWNER_UNWRITABLE` if that fails too, in which case the sessions return at the next start
+   */
   end(isEnded: (one: Session) => boolean): Promise<void> {
-    return this.#change((all) => all.filter((one) => !isEnded(one)));
+    return this.#change(
+      (all) => all.filter((one) => !isEnded(one)),
+      async () => this.#files?.remove(SESSIONS_FILE),
+    );
   }
 
-  #change(changed: (all: readonly Session[]) => readonly Session[]): Promise<void> {
+  #change(
+    changed: (all: readonly Session[]) => readonly Session[],
+    onFailedDisk: () => Promise<void>,
+  ): Promise<void> {
     return this.#turns.take(async () => {
       this.#all = changed(await this.#current());
-      await this.#files?.write(SESSIONS_FILE, this.#all);
+      await this.#files
+        ?.write(SESSIONS_FILE, this.#all)
+        .catch((error: Error) => (isFailedDisk(error.cause) ? onFailedDisk() : Promise.reject(error)));
       this.#readVersion = this.#version();
     });
   }
 
-  /** `edso owner reset` removes the file, so it is read again whenever it has changed. */
+  /** `edso owner reset` empties the file, so it is read again whenever it has changed. */
   async #current(): Promise<readonly Session[]> {
     const version = this.#version();
     if (version !== this.#readVersion)

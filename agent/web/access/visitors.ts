@@ -48,7 +48,7 @@ export function ownerOrInstaller(parts: PageParts): MiddlewareHandler {
 }
 
 /** Each entry also goes to the system's log, where the web UI's user cannot change it. */
-export function clientAudit({ dataDirectory, clock, logger }: PageModules, address: string): Audit {
+export function clientAudit({ dataDirectory, clock, logger }: PageModules, address?: string): Audit {
   return auditIn(dataDirectory, { address }, clock.nowMs, ({ atMs: _, ...entry }, error) => {
     logger.info("page.audit", JSON.parse(JSON.stringify(entry)));
     if (error !== null) logger.error("page.audit.unwritten", error);

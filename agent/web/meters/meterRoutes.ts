@@ -11,6 +11,7 @@ import { replaceMeter } from "../../app/meters/replaceMeter.ts";
 import { readSettings } from "../../app/settings/readSettings.ts";
 import { Turns } from "../../base/turns.ts";
 import { METER_SERIAL } from "../../core/membership/enrolment.ts";
+import { measurementsOnly, readsMeasurements } from "../access/measurements.ts";
 import { auditOf, ownerOrInstaller } from "../access/visitors.ts";
 import { withValidBody } from "../guards.ts";
 import { typedMeterKey } from "../meterKeys.ts";
@@ -51,7 +52,11 @@ export function meterRoutes(parts: PageParts): Hono {
   );
   const scanner = new MeterScanner(tools, logger);
   const app = new Hono().use(ownerOrInstaller(parts));
-  app.get("/", async (context) => context.json(await metersView(access)));
+  app.use("/scan/*", measurementsOnly(parts));
+  app.on("POST", ["/add", "/replace"], measurementsOnly(parts));
+  app.get("/", async (context) =>
+    context.json(await metersView(access, await readsMeasurements(context, parts))),
+  );
   app.get("/request", async (context) => {
     const { name, bytes } = await meterRequest(access);
     context.header("content-type", "application/octet-stream");

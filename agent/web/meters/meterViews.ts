@@ -35,6 +35,8 @@ export type MetersView = {
   readonly isWritable: boolean;
   /** False before protocol version 6. */
   readonly canAdd: boolean;
+  /** False for a setup session that may read neither power nor registers, and therefore changes no meter. */
+  readonly readsMeasurements: boolean;
   readonly meters: readonly ShownMeter[];
   /** Null unless the home waits for more meters. `unsigned` lasts until the GridAdmin approves. */
   readonly request: Approval | { readonly kind: "unsigned" } | null;
@@ -47,7 +49,7 @@ export type ScanView = {
   readonly devices: readonly NetworkDevice[];
 };
 
-export async function metersView(access: MeterGateway): Promise<MetersView> {
+export async function metersView(access: MeterGateway, readsMeasurements: boolean): Promise<MetersView> {
   // The waiting changes are read first, so that an approval which a block has just taken is not missed.
   const info = await access.agent().charter();
   const home = await readHome(access);
@@ -71,8 +73,8 @@ export async function metersView(access: MeterGateway): Promise<MetersView> {
         names: modelNames(nameOf(definition, definitions)),
       },
       state: inForce === null ? "requested" : stateOf(live),
-      powerW: live?.activePowerW ?? null,
-      lastWh: inForce && lastReadingOf(home, place),
+      powerW: readsMeasurements ? (live?.activePowerW ?? null) : null,
+      lastWh: readsMeasurements && inForce ? lastReadingOf(home, place) : null,
       swap: isSwapWaiting(one) ? "reported" : swaps.some(({ meter }) => meter === place) ? "settling" : null,
     };
   });
@@ -80,6 +82,7 @@ export async function metersView(access: MeterGateway): Promise<MetersView> {
     revision: stored.revision,
     isWritable: stored.isWritable,
     canAdd: isInForce("moreMeters", next.genesis, state),
+    readsMeasurements,
     meters,
     request: hasRequest(home) ? (approvalOf(home, member.id, info) ?? { kind: "unsigned" }) : null,
   };

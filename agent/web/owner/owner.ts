@@ -198,16 +198,17 @@ export class Owner {
     return verdict;
   }
 
-  /** Returns the new credential. The old password has shown the setup code, so that code and its sessions end too. */
+  /** Returns the new credential. The installer or the old password knows the setup code, so that code ends too. */
   async #setPassword(password: string, others: Partial<OwnerChoices>): Promise<string> {
     const salt = randomBytes(SALT_BYTES).toString("hex");
-    const isFirst = (await this.#files.choices()).password === null;
     const hash = (await stretched(password, salt)).toString("hex");
-    // The label's code ends first, so that no power cut leaves it valid beside a password.
-    await this.#files.endLabelAccess(() => this.#sessions.end(({ role }) => role === "setup"));
-    await this.#files.choosePassword({ ...others, password: { salt, hash } });
-    if (!isFirst) await this.#files.renewSetupCode();
-    await this.#sessions.end(({ role }) => role === "owner" || (role === "setup" && !isFirst));
+
+    // The setup code and its sessions end first, so that no power cut leaves them valid beside the new password.
+    await this.#files.renewSetupCode();
+    await this.#sessions.end(({ role }) => role === "setup");
+
+    await this.#files.choosePassword({ ...others, password: { salt, hash }, setupReadsFromMs: null });
+    await this.#sessions.end(({ role }) => role === "owner");
     this.#passwordLockout = passwordLockout();
     return salt;
   }

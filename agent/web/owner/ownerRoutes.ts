@@ -25,6 +25,7 @@ import {
 } from "../requestSchemas.ts";
 import type { OwnerVerdict } from "./owner.ts";
 import type { OwnerState } from "./ownerState.ts";
+import { partiesRoutes } from "./partiesRoutes.ts";
 
 export function ownerRoutes(parts: PageParts): Hono {
   const { owner, secrets, sessions, modules } = parts;
@@ -54,10 +55,13 @@ export function ownerRoutes(parts: PageParts): Hono {
     }),
   );
   app.post("/sign-out", async (context) => {
-    if (await endSession(context, sessions, "owner"))
-      await auditOf(context, parts)({ action: "signed-out", role: "owner" });
+    // Whoever signs out expects the browser to have no access left.
+    for (const role of ["setup", "owner"] as const)
+      if (await endSession(context, sessions, role))
+        await auditOf(context, parts)({ action: "signed-out", role });
     return context.json(await stateOf(context, parts, null));
   });
+  app.route("/parties", partiesRoutes(parts));
   serveChoices(app, parts);
   serveCredentials(app, parts, letIn);
   return app;

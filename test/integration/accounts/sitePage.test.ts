@@ -85,6 +85,35 @@ function withSitePage(
   });
 }
 
+test("a move ends the device keys of its flat, and no other key", () =>
+  withBilledHouse(async ({ directory, past, ok, until }) => {
+    const at = (local: string) => houseInterval(local) * past.modules.context.genesis.intervalMs;
+    let nowMs = at("2025-03-29 10:00");
+    await ok("site move flat-1 --to 3 --on 2025-03-29T12:00");
+    const site = { ledger: past.ledger, street: async () => past.modules.context } as never;
+    const api = async () => Response.json(surplusAdvice({}, []));
+    const household = { ...householdIn(directory), ...BUILDING, api };
+    const newKey = (device: string, createdAtMs?: number) =>
+      household.files.newKey(device, { device, ...(createdAtMs && { createdAtMs }) });
+
+    // A key of an earlier release has no date.
+    const keys = [await newKey("flat-1_car", nowMs), await newKey("flat-1"), await newKey("flat-2", nowMs)];
+    await withPage({ directory, site, household, nowMs: () => nowMs }, async ({ ask }) => {
+      const statuses = async () => {
+        const found: number[] = [];
+        for (const key of keys)
+          found.push((await ask("/api/v1/surplus", undefined, { authorization: `Bearer ${key}` })).status);
+        return found;
+      };
+      assert.equal(await statuses(), [200, 200, 200]);
+
+      await until("2025-03-29 14:00");
+      nowMs = at("2025-03-29 14:00");
+      keys.push(await newKey("flat-1_heater", nowMs));
+      assert.equal(await statuses(), [401, 401, 200, 200]);
+    });
+  }));
+
 test("a tenant code opens one account from its first interval to its last, and every row has a proof", () =>
   withSitePage(async ({ ask }, { ok, directory }, codeOf) => {
     const { wordKey } = (await ask("/page/v1/owner")).body;

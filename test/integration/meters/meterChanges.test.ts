@@ -100,14 +100,14 @@ async function requestAndWithdraw(street: RewiredStreet, home: RewiredHome): Pro
   await add({});
   const { bytes } = await street.commands.until(home.name, () => meterRequest(home.access).catch(() => null));
   await withdrawRequest(home.access, await revisionOf(home));
-  const view = await street.commands.until(home.name, () => metersView(home.access).catch(() => null));
+  const view = await street.commands.until(home.name, () => metersView(home.access, true).catch(() => null));
   assert.equal([view.request, view.meters.length], [null, 1]);
   return bytes;
 }
 
 /** The ledger now lists a meter that the configuration lacks, as after the restore of an older backup. */
 async function connectWithdrawnMeter(street: RewiredStreet, home: RewiredHome): Promise<void> {
-  const stateOf = async () => (await metersView(home.access).catch(() => null))?.meters[1];
+  const stateOf = async () => (await metersView(home.access, true).catch(() => null))?.meters[1];
   await street.commands.stepDuring(
     street.commands.until(home.name, async () => (await stateOf())?.state === "silent"),
   );

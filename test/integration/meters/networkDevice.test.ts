@@ -43,7 +43,7 @@ test("a device's meters share its new password and its new address, and a furthe
     const shows = (state: string) =>
       street.stepDuring(
         street.until(HOME, async () =>
-          (await metersView(access).catch(() => null))?.meters.every((meter) => meter.state === state),
+          (await metersView(access, true).catch(() => null))?.meters.every((meter) => meter.state === state),
         ),
       );
     await writeFile(street.path("shelly.key"), "password: old\n");

@@ -107,7 +107,15 @@ test("after any series of actions and restarts, exactly the right copies of cook
       async (url) => {
         const [browser, role] = draw.one([...known])!;
         await browser.copy().ask(url, role === "tenant" ? "site/sign-out" : "owner/sign-out", {});
-        if (role !== "setup") known.set(browser, "");
+        known.set(browser, "");
+      },
+      async (url) => {
+        const owner = await signIn(url);
+        const remove = (typed: string) =>
+          owner.send(url, "owner/parties/remove-installer", { password: typed }, { keepsUpdates: false });
+        const isMistyped = draw.one([true, false]);
+        assert.is(await remove(isMistyped ? PASSWORD : password), isMistyped ? "PAGE_PASSWORD_WRONG" : null);
+        if (!isMistyped) end("setup");
       },
       async (url) => {
         const owner = await signIn(url);

@@ -13,7 +13,7 @@ import { type AccountStep, CASH } from "../../../agent/core/site/accountSteps.ts
 import { intervalIndex, microCoins } from "../../../agent/core/units.ts";
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import { contentOf, type ListedChange, type SigningReview } from "../../../agent/web/changes/changeViews.ts";
-import { Chromium, type Tab } from "../../support/browser/chromium.ts";
+import { Chromium, Tab } from "../../support/browser/chromium.ts";
 import { PHONE, pageFlaws } from "../../support/browser/pageFlaws.ts";
 import { agentClient } from "../../support/commands/agentClient.ts";
 import type { Office } from "../../support/commands/office.ts";
@@ -145,6 +145,26 @@ if (hasPrograms("the list of changes in a browser", "chromium")) {
       await tab.press("Sign and submit");
       await tab.sees("Earlier refusals");
       assert.equal(tab.faults, []);
+    }));
+
+  test("a new password in one tab makes another tab forget the admin key", () =>
+    onPhone(0, async (tab, office) => {
+      await openReview(tab, office);
+      await tab.does("Sign and submit");
+      await tab.sees("Forget it now");
+
+      const [popup] = await Promise.all([
+        tab.page.waitForEvent("popup"),
+        tab.evaluate('void open("/#/access")'),
+      ]);
+      const next = "lantern meadow cobalt";
+      await new Tab(popup).does(
+        ["Current password", KEY_PASSPHRASE],
+        ["New password", next],
+        ["Confirm password", next],
+        "Change password",
+      );
+      await tab.waitsFor('!document.body.innerText.includes("Forget it now")');
     }));
 
   test("a phone reports no success if other prices were signed during its review", () =>

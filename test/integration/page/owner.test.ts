@@ -67,25 +67,15 @@ test("the owner code sets a good password once, and five concurrent guesses lock
     assert.is(said(await world.ask(NOW)), "200");
   }));
 
-for (const [gateway, label, ended] of [
-  ["whose code is on its label", "0000-0000", { code: true, session: true }],
-  ["that has replaced its label's code by joining", "K7QM-2X9F", { code: true, session: true }],
-  ["without a label", null, { code: false, session: false }],
-] as const)
-  test(`on a gateway ${gateway}, the first password ends only what a label has opened`, () =>
-    withPage({}, async (world) => {
-      const before = await ownClaimCode(world.directory, () => new Uint8Array(5));
-      if (label !== null) await writeFile(join(world.directory, LABEL_CODE_FILE_NAME), `${label}\n`);
-      await world.signIn();
-      const installer = { cookie: world.cookie() };
-      await claim(world, await owner(world, "code"));
-      const { body } = await world.ask("/page/v1/state", undefined, installer);
-      assert.equal(
-        { code: (await storedClaimCode(world.directory)) !== before, session: body === null },
-        ended,
-      );
-      assert.is(await storedClaimCode(world.directory, LABEL_CODE_FILE_NAME), null);
-    }));
+test("the first password ends the installer's setup code and its sessions", () =>
+  withPage({}, async (world) => {
+    const before = await ownClaimCode(world.directory, () => new Uint8Array(5));
+    await world.signIn();
+    const installer = { cookie: world.cookie() };
+    await claim(world, await owner(world, "code"));
+    assert.is((await world.ask("/page/v1/state", undefined, installer)).body, null);
+    assert.is.not(await storedClaimCode(world.directory), before);
+  }));
 
 test("an owner code whose file a power cut has left behind cannot replace the password that it has set", () =>
   withPage({}, async (world) => {

@@ -82,7 +82,8 @@ const ADMITTED: Readonly<Record<string, string>> = {
     POST /page/v1/accounts/sepa-cancel, POST /page/v1/accounts/state, POST /page/v1/accounts/tenant-code
     POST /page/v1/accounts/upload, POST /page/v1/owner/choices, POST /page/v1/owner/keys
     POST /page/v1/owner/keys/remove, POST /page/v1/owner/password, POST /page/v1/owner/recovery-code
-    POST /page/v1/owner/sessions/end
+    POST /page/v1/owner/sessions/end, GET /page/v1/owner/parties
+    POST /page/v1/owner/parties/measurements, POST /page/v1/owner/parties/remove-installer
     POST /page/v1/https/certificate, POST /page/v1/https/require`,
   setup: `
     POST /page/v1/household/name

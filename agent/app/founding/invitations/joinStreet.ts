@@ -4,7 +4,6 @@
  */
 
 import { isRelayAddress } from "../../../config/settings/multiaddress.ts";
-import { renewClaimCode } from "../../../config/stored/claimCodeFile.ts";
 import { keepOfferedTerms } from "../../../config/stored/recordConsentFiles.ts";
 import { equalBytes } from "../../../core/bytes.ts";
 import type { LedgerContext } from "../../../core/ledger/state/context.ts";
@@ -26,7 +25,6 @@ import {
   recordOfferLines,
   recordOfferOf,
 } from "../../../core/membership/recordOffer.ts";
-import { SHORT_CODE_BYTES } from "../../../core/membership/shortCode.ts";
 import {
   encodeJoinRequest,
   type JoinAnswer,
@@ -39,6 +37,7 @@ import { createDurably, replaceDurably } from "../../../files/durableFile.ts";
 import type { AddressStore } from "../../../ports/addressStore.ts";
 import type { Clock } from "../../../ports/clock.ts";
 import type { DialInviter, InviterConnection, Joined } from "../../../ports/invitations.ts";
+import { makeGatewayOwn } from "../../access/makeGatewayOwn.ts";
 import { forgetHome, readHomes } from "../foundingFiles.ts";
 import { genesisPath, type OwnGateway } from "../ownGateway.ts";
 import { inStreet, memberHousehold, waitingHousehold } from "../preconditions.ts";
@@ -169,13 +168,13 @@ async function joiningHousehold(gateway: OwnGateway, secretKey: Uint8Array) {
   return memberHousehold(gateway);
 }
 
-async function enterStreet({ dataDirectory, drawBytes }: OwnGateway, genesis: Uint8Array): Promise<void> {
+async function enterStreet({ dataDirectory }: OwnGateway, genesis: Uint8Array): Promise<void> {
   // Forget any neighbours that this gateway confirmed for a street of its own, so that they are not sent this
   // street's genesis.
   for (const home of await readHomes(dataDirectory))
     await forgetHome(dataDirectory, enrolledMember(home.enrolment.body));
   if (!(await createDurably(genesisPath(dataDirectory), genesis))) throw inStreet();
-  await renewClaimCode(dataDirectory, drawBytes(SHORT_CODE_BYTES));
+  await makeGatewayOwn(dataDirectory);
 }
 
 /**

@@ -36,11 +36,9 @@ export function Access(): VNode {
     <>
       <div class="head">
         <Title>{texts.title}</Title>
-        {owner.value.isSite && (
-          <a class="aside" href="#/data">
-            {t.screens.data}
-          </a>
-        )}
+        <a class="aside" href="#/data">
+          {t.screens.data}
+        </a>
       </div>
       <FormFault action={action} />
       <div class="columns">

@@ -13,6 +13,7 @@ import { age, t } from "../messages.ts";
 import { actAsOwner, faultOf } from "../owner.ts";
 import { SwitchRow } from "../switchRow.tsx";
 import { ApiKeys } from "./apiKeys.tsx";
+import { Parties } from "./parties.tsx";
 import { Records } from "./records.tsx";
 import { SurplusSwitches } from "./surplusConsent.tsx";
 import { Uploads } from "./uploads.tsx";
@@ -46,6 +47,7 @@ export function MyData({ status }: { readonly status: LastEvent | null }): VNode
             </ul>
             <p class="quiet">{texts.mustText}</p>
           </Section>
+          {isOwner ? <Parties /> : <p class="quiet">{laterTexts.access.servers.signIn}</p>}
           {isOwner && status !== null && <RecentAccess {...status} />}
         </div>
       </div>

@@ -11,6 +11,7 @@ export const de: typeof en = {
   title: "Zähler",
   unavailable: "Die Zähler erscheinen, sobald das Gateway läuft und der Haushalt aktiv ist.",
   site: "Dieses Gateway hat keine eigenen Zähler. Die Zähler eines Gebäudes ändern Sie in dessen Liste der Messstellen.",
+  private: "Die Messwerte des Haushalts sind privat",
   readOnly: "Die Zähler lassen sich hier nicht ändern",
   back: "Zurück zu den Zählern",
   backup: "Erstellen Sie nach jeder Änderung der Zähler eine neue Sicherung.",
@@ -122,6 +123,7 @@ export const de: typeof en = {
     back: "Zurück zu den Haushalten",
   },
   refusals: {
+    PAGE_MEASUREMENTS_PRIVATE: "Um mit dem Einrichtungscode einen Zähler zu lesen, hinzuzufügen oder zu tauschen, bitten Sie den Haushalt, das unter „Meine Daten“ für einen Tag zu erlauben.",
     SWAP_NOT_METER: `Die Zähler des Haushalts haben sich geändert. ${RESCAN}`,
     SWAP_REGISTERS: "Geben Sie beide Stände des Zweirichtungszählers ein.",
     SWAP_SERIAL_TAKEN: SERIAL_TAKEN,

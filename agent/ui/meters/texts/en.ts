@@ -8,6 +8,7 @@ export const en = {
   title: "Meters",
   unavailable: "The meters are shown once the gateway is running and the home is active.",
   site: "This gateway has no meters of its own. A building’s meters are changed in its list of metering points.",
+  private: "The household’s measurements are private",
   readOnly: "The meters cannot be changed here",
   back: "Back to the meters",
   backup: "Make a new backup after each change of the meters.",
@@ -119,6 +120,7 @@ export const en = {
     back: "Back to the homes",
   },
   refusals: {
+    PAGE_MEASUREMENTS_PRIVATE: "To read, add or replace a meter with the setup code, ask the household to allow that for a day under My data.",
     SWAP_NOT_METER: `The home’s meters have changed. ${RESCAN}`,
     SWAP_REGISTERS: "Enter both readings of the grid meter.",
     SWAP_SERIAL_TAKEN: "Another meter in the street has this serial number. Compare it with the meter’s label.",

@@ -1,0 +1,48 @@
+/**
+ * Lets the household decide what its installer may still do.
+ *
+ * @source docs/reference/access.md, "The installer's access"
+ */
+
+import { type OwnerChoices, OwnerError } from "../../config/stored/ownerFiles.ts";
+import { DAY_MS } from "../../core/units.ts";
+import type { RemoteAccess } from "../../ports/remoteAccess.ts";
+import type { OwnerAccess } from "./ownerAccess.ts";
+
+export type InstallerAccess = OwnerAccess & {
+  readonly remote: RemoteAccess;
+  endSetupSessions(): Promise<void>;
+};
+
+/** Returns when the setup code's permission to read measurements ends, or null if it has none. */
+export function measurementsAllowedUntil({ setupReadsFromMs }: OwnerChoices, nowMs: number): number | null {
+  if (setupReadsFromMs === null) return null;
+
+  // A clock that was ahead when the owner allowed it must not prolong the permission without limit.
+  return Math.abs(nowMs - setupReadsFromMs) < DAY_MS ? setupReadsFromMs + DAY_MS : null;
+}
+
+/** Lets the setup code read measurements for a day from `fromMs`. Null ends that permission. */
+export async function allowMeasurements({ files, audit }: OwnerAccess, fromMs: number | null): Promise<void> {
+  await files.choose({ setupReadsFromMs: fromMs });
+  await audit({ action: fromMs === null ? "measurements-withdrawn" : "measurements-allowed" });
+}
+
+/**
+ * Ends the setup code with its sessions, the logins of a prepared card and, unless the household keeps its updates, the
+ * update keys. It can be repeated after a failure.
+ *
+ * @throws OwnerError `OWNER_INSTALLER_NOT_REMOVED`, `OWNER_UNWRITABLE`
+ */
+export async function removeInstaller(access: InstallerAccess, keepsUpdates: boolean): Promise<void> {
+  const { files, audit, remote } = access;
+
+  // The logins go first, because whoever has root could read the new setup code.
+  const answer = await remote(keepsUpdates ? "remove-logins" : "remove-all");
+  if (answer.kind === "failed") throw new OwnerError("OWNER_INSTALLER_NOT_REMOVED");
+
+  await files.renewSetupCode();
+  await access.endSetupSessions();
+  await files.choose({ setupReadsFromMs: null });
+  await audit({ action: keepsUpdates ? "installer-logins-removed" : "installer-removed" });
+}

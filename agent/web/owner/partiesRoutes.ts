@@ -1,0 +1,60 @@
+/** The routes with which the owner sees who has access, and limits the installer. None of them adds a login or a key. */
+
+import { type Context, Hono } from "hono";
+import * as z from "zod";
+import {
+  allowMeasurements,
+  type InstallerAccess,
+  removeInstaller,
+} from "../../app/access/installerAccess.ts";
+import { partiesView } from "../access/partiesView.ts";
+import { auditOf, isOwner } from "../access/visitors.ts";
+import { clientOf } from "../clients.ts";
+import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
+import type { PageParts } from "../pageParts.ts";
+import { signInRequest } from "../requestSchemas.ts";
+
+const measurementsRequest = z.strictObject({ isAllowed: z.boolean() });
+const removeRequest = signInRequest.extend({ keepsUpdates: z.boolean() });
+
+export function partiesRoutes(parts: PageParts): Hono {
+  const { owner, secrets, modules } = parts;
+  const app = new Hono().use(async (context, next) =>
+    (await isOwner(context, parts)) ? next() : refuse(context, 401, "PAGE_NOT_SIGNED_IN"),
+  );
+  const answer = async (context: Context) => context.json(await partiesView(modules));
+
+  app.get("/", answer);
+
+  app.post(
+    "/measurements",
+    withValidBody(measurementsRequest, async (context, { isAllowed }) => {
+      const fromMs = isAllowed ? modules.clock.nowMs() : null;
+      await owner.change(() => allowMeasurements(accessOf(context, parts), fromMs));
+      return answer(context);
+    }),
+  );
+
+  app.post(
+    "/remove-installer",
+    withValidBody(removeRequest, async (context, { keepsUpdates }) => {
+      // Only the SD card can undo a removal, so a copied session must not be enough.
+      const verdict = await owner.checkPassword(await secrets.field(context, "password"), clientOf(context));
+      if (verdict.kind !== "open")
+        return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", modules.logger);
+
+      await owner.change(() => removeInstaller(accessOf(context, parts), keepsUpdates));
+      return answer(context);
+    }),
+  );
+  return app;
+}
+
+function accessOf(context: Context, parts: PageParts): InstallerAccess {
+  return {
+    files: parts.modules.household.files,
+    audit: auditOf(context, parts),
+    remote: parts.modules.remoteAccess,
+    endSetupSessions: () => parts.sessions.end(({ role }) => role === "setup"),
+  };
+}
