@@ -200,6 +200,12 @@ export const statusView = z.object({
     .describe("Problems that need attention, most important first. Absent in older versions."),
   neighbours: z.array(neighbourView).optional().describe("Absent in older versions."),
   routes: routesView.optional().describe("Absent in older versions."),
+  confirmedBy: z
+    .array(z.string())
+    .optional()
+    .describe(
+      "The voters that this gateway knows to have voted for the newest block. Absent in older versions.",
+    ),
   homes: z
     .array(homeReport)
     .optional()

@@ -41,6 +41,7 @@ export type AgreementParts = {
 export type Agreement = {
   /** Returns the current height and round, and when each began. */
   readonly progress: () => ReturnType<ConsensusService["progress"]>;
+  readonly supporters: ConsensusService["supporters"];
   readonly standstill: Pick<Standstill, "wait" | "waitedUntilMs">;
   /** Returns the number of votes that this gateway has cast since it started. */
   readonly votesCast: () => number;
@@ -107,6 +108,7 @@ export async function startAgreement(
 
   return {
     progress: () => consensus.progress(),
+    supporters: () => consensus.supporters(),
     standstill: consensus.standstill,
     reachability: startReachability(modules, closers),
     votesCast: votes.cast,

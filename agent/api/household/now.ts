@@ -71,6 +71,20 @@ const homeView = z.object({
     .describe("The whole days of history that the gateway has. Present only while it lacks earlier ones."),
   dso: z.string().nullable(),
   voters: z.object({ total: z.int(), connected: z.int() }),
+  neighbours: z
+    .array(z.object({ name: z.string(), isOnline: z.boolean() }))
+    .optional()
+    .describe("The other gateways."),
+  confirmedBy: z
+    .array(z.string())
+    .optional()
+    .describe("The voters that are known to have voted for the newest block."),
+  recallVotes: z
+    .int()
+    .optional()
+    .describe(
+      "Present if the DSO took office with the newest block after a recall, which so many voters signed.",
+    ),
   counters: z
     .array(z.object({ role: z.string(), wh: z.int().nullable() }))
     .describe("The energy counter of each meter."),

@@ -182,6 +182,11 @@ export class ConsensusService {
     return this.#proposals.holdersOfLacked();
   }
 
+  /** Returns the voters whose vote for the ledger's head has arrived, some of them twice. */
+  supporters(): readonly VoterId[] {
+    return this.#proposals.supporters(this.#modules.ledger.state.head);
+  }
+
   /** Supplies a block body that the core requested. `body` must match `blockHash`. */
   giveBody(blockHash: Hash, body: Uint8Array): void {
     this.#enqueue(this.#instance.config.height, { kind: "body", blockHash, body });

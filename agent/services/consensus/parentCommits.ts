@@ -5,8 +5,8 @@
 import type { VoterId } from "../../core/consensus/candidates.ts";
 import { chooseCommitCertificate } from "../../core/consensus/certificate.ts";
 import type { Item } from "../../core/consensus/item.ts";
-import type { Commit, CommitCertificate } from "../../core/consensus/message.ts";
-import { commitsOfBlock, keepVote, type VoteKeeper } from "../../core/consensus/voteKeeper.ts";
+import { type Commit, type CommitCertificate, senderOf } from "../../core/consensus/message.ts";
+import { commitsOfBlock, keepVote, type VoteKeeper, votesOf } from "../../core/consensus/voteKeeper.ts";
 import type { Hash } from "../../core/hash.ts";
 
 /** The COMMITs for the head block. */
@@ -15,6 +15,8 @@ export type ParentCommits = {
   readonly decided: (blockHash: Hash, keeper: VoteKeeper) => void;
   /** Adds a verified COMMIT that arrived after the next height had begun. */
   readonly late: (commit: Commit) => void;
+  /** Returns the voters that have sent a PREPARE or a COMMIT for `head`, if this gateway decided that block itself. */
+  readonly supporters: (head: Hash) => readonly VoterId[];
   /**
    * Builds a commit certificate for `head`. Returns null if this gateway did not decide that block itself.
    *
@@ -39,6 +41,10 @@ export function parentCommits(): ParentCommits {
       if (last?.blockHash === commit.blockHash)
         last = { ...last, keeper: keepVote(last.keeper, commit).keeper };
     },
+    supporters: (head) =>
+      (last?.blockHash === head ? votesOf(last.keeper) : [])
+        .filter((vote) => (vote.kind === "prepare" || vote.kind === "commit") && vote.blockHash === head)
+        .map(senderOf),
     choose: (head, voters, lacked) =>
       last?.blockHash === head
         ? chooseCommitCertificate(commitsOfBlock(last.keeper, head), voters, lacked)

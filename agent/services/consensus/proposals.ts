@@ -90,6 +90,11 @@ export class Proposals {
     return this.#validator.decided(certificate, body);
   }
 
+  /** Returns the voters whose vote for the last decided block has arrived, some of them twice. */
+  supporters(head: Hash): readonly VoterId[] {
+    return this.#commits.supporters(head);
+  }
+
   /** Adds a verified COMMIT for the previous height. */
   lateCommit(commit: Commit): void {
     this.#commits.late(commit);

@@ -28,6 +28,7 @@ import type { Controllers } from "../surplus/startControllers.ts";
 import { admissionOf } from "./admissionNotices.ts";
 import { bidApi } from "./bidApi.ts";
 import { changesApi } from "./changesApi.ts";
+import { confirmations } from "./confirmations.ts";
 import { councilApi } from "./councilApi.ts";
 import { ownVoteOf } from "./councilOwnVote.ts";
 import { disconnectionsView } from "./disconnectionsView.ts";
@@ -155,15 +156,22 @@ async function statusOf(modules: AgentViewModules): Promise<StatusView> {
     ...(modules.uploads.sender && { region: modules.uploads.sender.view() }),
     ...(uploads && { uploads }),
     notices: notices(modules),
-    neighbours: neighbourViews(modules),
-    routes: streetRoutes(modules),
-    homes: homeReports(modules),
+    ...otherHomesOf(modules),
     displayNames: modules.displayNames.all(),
     streetName: modules.displayNames.street(),
     keepsRecords: registerOf(context.genesis, ledger.state) !== null,
     ...(modules.isClockAssumed && { isClockAssumed: true }),
     clockAheadMs: modules.clocks.ownAheadMs(),
     ...(lastUpdate && { update: update.last }),
+  };
+}
+
+function otherHomesOf(modules: AgentViewModules) {
+  return {
+    neighbours: neighbourViews(modules),
+    confirmedBy: confirmations(modules.ledger, modules.agreement.supporters()),
+    routes: streetRoutes(modules),
+    homes: homeReports(modules),
   };
 }
 

@@ -40,6 +40,7 @@ export type StreetFacts = {
     readonly standstill: Pick<Standstill, "wait" | "waitedUntilMs">;
     /** Returns the number of votes cast since the agent started. */
     readonly votesCast: () => number;
+    readonly supporters: () => readonly string[];
     readonly search: Pick<NeighbourSearch, "seemsAlone" | "lacksKnownBlocks" | "continueAlone">;
     readonly reachability: () => Reachability;
   };

@@ -141,7 +141,7 @@ function lacksPast({ ledger, room }: AgentSnapshot["status"]): boolean {
 }
 
 function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
-  const { name, version, ledger, office, voters, room: freeSpace, curtailment } = status;
+  const { name, version, ledger, voters, room: freeSpace, curtailment } = status;
   return {
     name,
     version,
@@ -150,7 +150,7 @@ function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
     keepsRecords: status.keepsRecords === true,
     lastInterval: ledger.lastInterval,
     ...(lacksPast(status) && { heldDays: freeSpace?.heldDays ?? 0 }),
-    dso: office?.dsoName ?? null,
+    ...agreementOf(status),
     voters: { total: voters.total, connected: voters.connected },
     counters: status.meters.map(({ role, importWh, exportWh }) => ({
       role,
@@ -165,6 +165,19 @@ function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
     ...(status.boostRelay && { boostRelay: status.boostRelay }),
     ...(status.uploads && { uploads: status.uploads }),
     ...termsOf(status, money),
+  };
+}
+
+/** Returns who has computed the newest block, who has confirmed it, and who is online. */
+function agreementOf({ office, ledger, neighbours, confirmedBy }: StatusView) {
+  const isJustElected = office?.mandate.kind === "recall" && office.sinceHeight === ledger.height;
+  return {
+    dso: office?.dsoName ?? null,
+    ...(neighbours && {
+      neighbours: neighbours.map(({ name, state }) => ({ name, isOnline: state !== "away" })),
+    }),
+    ...(confirmedBy && { confirmedBy }),
+    ...(isJustElected && { recallVotes: office.mandate.signedBy.length }),
   };
 }
 
