@@ -110,7 +110,7 @@ test.after(() => browser.close());
 test("it says what is missing, keeps the last figure with its age, and never uses the phone's clock", async () => {
   const neverRead = { ledger: statusAt(0).ledger, meters: [{ ...SILENT, state: "never-read" as const }] };
   const tab = await withHome(neverRead, "en-GB", async (tab, tell) => {
-    await shows(tab, "Waiting for meter data", "first interval is settled, at about");
+    await shows(tab, "Waiting for meter data", "first readings are settled, at about");
     assert.not.match(await tab.evaluate("document.body.innerText"), /\b0\sk?W/);
     const order = {
       interval: RUNNING,
@@ -170,8 +170,10 @@ test("it says what is missing, keeps the last figure with its age, and never use
 });
 
 test("200 homes whose names have markup, right-to-left text or 60 letters appear as text that fits, in German", async () => {
-  await withHome({ name: NAMES[2]! }, "de-AT", async (tab) => {
-    await shows(tab, "1,20", "96 weitere");
+  const neighbours = NAMES.filter((_, at) => at !== 2).map((name) => ({ name, state: "connected" }));
+  const first = { name: NAMES[2], neighbours, office: { dsoName: MARKUP, mandate: { kind: "term-end" } } };
+  await withHome(first as unknown as Partial<StatusView>, "de-AT", async (tab) => {
+    await shows(tab, "1,20", "an haus-99 verkauft", `${MARKUP} hat den Handel berechnet`, "195 weitere");
     for (const text of ["Nachbarn", "Alle 200 anzeigen"]) await tab.press(text);
     await shows(tab, MARKUP, "\u2068שלום\u2069", "haus-196");
     await tab.press("Konto");
@@ -232,7 +234,7 @@ test("a German owner sees the neighbours in the picture, whole names, bills, and
     const english = async () => String(await tab.evaluate("document.body.innerText")).match(ENGLISH);
     const all = (selector: string, field: string) =>
       tab.evaluate(`[...document.querySelectorAll("${selector}")].map((one) => one.${field})`);
-    await shows(tab, "Strombezug", "Mühlweg", "Sonnenhaus", "aus dem zuletzt abgerechneten Intervall");
+    await shows(tab, "Strombezug", "Mühlweg", "Sonnenhaus", "Die Anteile gelten für");
     await tab.waitsFor("/Nachbarn100\\s%Netz0\\s%/.test(document.querySelector('.flow').textContent)");
     assert.equal(await all(".areas > a", "hash"), ["#/now", "#/settings"]);
     assert.equal([await english(), await all("a[href='#/accounts']", "hash")], [null, []]);

@@ -1,4 +1,4 @@
-/** Decides what the Neighbours screen can truthfully say about the DSO and its replacement. */
+/** Decides what the dashboard can truthfully say about the DSO and its replacement. */
 
 import type { HomeView, NowView } from "../../api/household/now.ts";
 import { quorum } from "../../core/consensus/quorum.ts";

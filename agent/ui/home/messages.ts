@@ -1,7 +1,7 @@
 /** Loads the dashboard's texts in the user's language only, and holds the formats that only the dashboard uses. */
 
 import { ago, clock, currency, dateText, SPACE } from "../shared/format.ts";
-import { powerText } from "../shared/locale.ts";
+import { locale, powerText } from "../shared/locale.ts";
 import { translated } from "../shared/translated.ts";
 import type { Texts } from "./texts/en.ts";
 
@@ -21,6 +21,11 @@ export function power(watts: number | null): string {
 /** Returns the word that follows an amount, which is empty if the amount has a currency symbol. */
 export function unitWord(): string {
   return currency.value === null ? t.coins : "";
+}
+
+/** Joins names as in "A, B and C". */
+export function listText(names: readonly string[]): string {
+  return new Intl.ListFormat(locale).format(names);
 }
 
 export function age(seconds: number): string {

@@ -85,9 +85,9 @@ async function measureDelay(tab: Tab, demo: DemoWithPage["demo"]): Promise<void>
   await until("the street has run for a while", () => demo.lines.length >= 4);
   const delays: number[] = [];
   while (delays.length < 8) {
-    await changes(tab, ".stack:nth-child(2) h2");
+    await changes(tab, ".street-card h2");
     const seenMs = Date.now();
-    const heading = await tab.evaluate("document.querySelector('.stack:nth-child(2) h2').textContent");
+    const heading = await tab.evaluate("document.querySelector('.street-card h2').textContent");
     const [hour = 0, minute = 0] = heading.slice(-5).split(":").map(Number);
     const end = demo.lines[0]!.interval + (hour - 9) * 4 + minute / 15;
     delays.push(seenMs - end * INTERVAL_SECONDS * 1_000);

@@ -17,7 +17,7 @@ const FEE = 0.002;
 /** Each row is rounded to a cent before it is added, and a figure has at most three rows. */
 const TOLERANCE = {
   Earned: 0.02,
-  Paid: 0.03,
+  Cost: 0.03,
   "Saved by sharing": 0.0051,
   "Change of your balance": 0.0051,
   Estimate: 0.0051,
@@ -45,7 +45,7 @@ export async function wrongMoney(tab: Tab, demo: DemoProcess, name: string): Pro
 }
 
 function sumsOf(lines: readonly DemoLine[], name: string): Record<Figure, number> {
-  const sums = { Earned: 0, Paid: 0, "Saved by sharing": 0, "Change of your balance": 0, Estimate: 0 };
+  const sums = { Earned: 0, Cost: 0, "Saved by sharing": 0, "Change of your balance": 0, Estimate: 0 };
   for (const [at, { members }] of lines.entries()) {
     const { trade, sells, buys } = PRICES.findLast(({ hour }) => hour * 4 <= FIRST_QUARTER + at) ?? PRICES[0];
     const { positionWh, soldWh, boughtWh } = members.find((one) => one.name === name)!;
@@ -55,7 +55,7 @@ function sumsOf(lines: readonly DemoLine[], name: string): Record<Figure, number
     const fedIn = Math.max(0, position) - sold;
     const drawn = Math.max(0, -position) - bought;
     sums.Earned += sold * trade + fedIn * buys;
-    sums.Paid += bought * (trade + FEE) + drawn * sells;
+    sums.Cost += bought * (trade + FEE) + drawn * sells;
     sums["Saved by sharing"] += sold * (trade - buys) + bought * (sells - trade - FEE);
     sums["Change of your balance"] += sold * trade - bought * (trade + FEE);
     sums.Estimate += fedIn * buys - drawn * sells;

@@ -1,43 +1,45 @@
-/** The Neighbours screen. It shows the trades between homes and which gateway is the DSO. */
+/** The Neighbours screen. It lists every home with this household's trades, and says who settles them. */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import type { StreetView } from "../../../api/household/accounts.ts";
 import type { StreetInfoView } from "../../../api/streetInfo.ts";
 import { onDemand } from "../../frame/onDemand.tsx";
+import { right } from "../../frame/session.ts";
 import { Field, useFields } from "../../shared/fields.tsx";
 import { Button, LinkButton } from "../../shared/form.tsx";
 import { energy } from "../../shared/format.ts";
 import { type Column, Table, type TableProps } from "../../shared/table.tsx";
-import { TradeDiagram } from "../charts/tradeDiagram.tsx";
+import { type House, housesOf, tradedWh } from "../charts/houses.ts";
+import { DsoBadge, HouseIcon, roleText } from "../charts/streetPicture.tsx";
 import { Head, intervalText, type ScreenProps, Section, WhenLoaded } from "../components.tsx";
-import { dsoOutlook } from "../dsoOutlook.ts";
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type LiveProps } from "../live.ts";
 import { t } from "../messages.ts";
 import { useLedger, useTrades } from "../queries.ts";
 import { total } from "../sums.ts";
+import { Settlement } from "./street.tsx";
 
 /** The number of rows that are shown until the user expands the list. */
 const FEW = 12;
 
 const STREET_INFO = "/api/v1/charter";
 
-type TradesProps = StreetView & { readonly own: string };
-
 /** The Votes screen is loaded on first use, because not every street has member voting. */
 const WithVotes = onDemand(async () => (await import("./votes.tsx")).loadVotes());
 
 export function Neighbours({ live, route }: ScreenProps): VNode {
-  if (route[0] === "votes" && live.home.ownVote)
+  // A guest may read neither the votes nor the list of homes with priority.
+  const isOwner = right.value === "change";
+  const hasVotes = live.home.ownVote !== undefined;
+  if (route[0] === "votes" && hasVotes && isOwner)
     return <WithVotes>{(Votes) => <Votes live={live} />}</WithVotes>;
   const period = route[0] === "last" ? "last" : "today";
   return (
     <>
       <Head screen="neighbours" periods={["today", "last"]} chosen={period} />
-      {live.home.ownVote !== undefined && <LinkButton href="#/neighbours/votes" text={t.votes.title} />}
+      {hasVotes && <LinkButton href={isOwner ? "#/neighbours/votes" : "#/sign-in"} text={t.votes.title} />}
       <Trades live={live} period={period} />
-      <CriticalHomes live={live} />
+      {isOwner && <CriticalHomes live={live} />}
     </>
   );
 }
@@ -45,30 +47,20 @@ export function Neighbours({ live, route }: ScreenProps): VNode {
 function Trades({ live, period }: LiveProps & { readonly period: "last" | "today" }): VNode {
   const query = useTrades(live, period);
   const texts = laterTexts.neighbours;
-  const { name, dso } = live.home;
-  const dsoText = texts.dso[dsoOutlook(live.home, live.health)](dso === name ? t.title : homeName(dso ?? ""));
   return (
     <WhenLoaded live={live} query={query}>
       {(street, settled) => {
-        if (street.homes.length === 0) return <p class="lead">{t.nothing}</p>;
         const when = period === "last" ? intervalText(live, street.from) : t.periods.today;
+        const isKnown = street.homes.length + street.neighbours.length > 0;
         return (
           <>
-            <p class="lead">{texts.summary(when, energy(total(street.homes.map(({ gaveWh }) => gaveWh))))}</p>
+            <p class="lead">{isKnown ? texts.summary(when, energy(street.tradedWh)) : t.nothing}</p>
             <p class="quiet">{settled}</p>
             <div class="columns">
-              <div class="stack">
-                <Section title={texts.whom}>
-                  <TradeDiagram {...street} own={name} />
-                </Section>
-                <OwnTrades {...street} own={name} />
-              </div>
-              <div class="stack">
-                <AllHomes {...street} own={name} />
-                <Section title={texts.keeper}>
-                  <p>{dsoText}</p>
-                </Section>
-              </div>
+              <AllHomes houses={housesOf(live.home, street.pairs)} />
+              <Section title={texts.keeper}>
+                <Settlement live={live} />
+              </Section>
             </div>
           </>
         );
@@ -87,47 +79,48 @@ function CriticalHomes({ live }: LiveProps): VNode | null {
   );
 }
 
-function OwnTrades({ pairs, own }: TradesProps): VNode | null {
-  const rows = pairs.filter(({ from, to }) => from === own || to === own);
-  if (rows.length === 0) return null;
-  const { soldTo, boughtFrom } = laterTexts.money;
-  const columns: Column<(typeof rows)[number]>[] = [
-    { cell: ({ from, to }) => (from === own ? soldTo(homeName(to)) : boughtFrom(homeName(from))) },
-    { cell: ({ wh }) => energy(wh) },
+function AllHomes({ houses }: { readonly houses: readonly House[] }): VNode {
+  const texts = laterTexts.neighbours;
+  const fields = useFields({ find: "" });
+  const wanted = fields.values.find.trim().toLowerCase();
+
+  // A long list is cut short, so the homes that matter to this household come first.
+  const rank = (house: House) => Number(house.isOwn) * 4 + Number(!house.isOnline) * 2 + Number(house.isDso);
+  const rows = houses
+    .filter(({ name }) => `${name} ${homeName(name)}`.toLowerCase().includes(wanted))
+    .sort((one, other) => rank(other) - rank(one) || tradedWh(other) - tradedWh(one));
+
+  const figure = (side: "soldWh" | "boughtWh") => (house: House) =>
+    house.isOwn ? <b>{energy(total(houses.map((one) => one[side])))}</b> : energy(house[side]);
+  const [home = "", sold = "", bought = ""] = texts.columns;
+  const columns: Column<House>[] = [
+    { heading: home, cell: (house) => <HomeName house={house} /> },
+    { heading: sold, cell: figure("soldWh") },
+    { heading: bought, cell: figure("boughtWh") },
   ];
   return (
-    <Section title={laterTexts.neighbours.yours}>
-      <ShortTable columns={columns} rows={rows} />
+    <Section title={texts.all(houses.length)}>
+      {houses.length > FEW && <Field {...fields.bind("find")} label={texts.find} type="search" />}
+      {rows.length === 0 ? (
+        <p class="quiet">{texts.notFound}</p>
+      ) : (
+        <div class="homes-table">
+          <ShortTable columns={columns} rows={rows} />
+        </div>
+      )}
     </Section>
   );
 }
 
-function AllHomes({ homes, own }: TradesProps): VNode {
-  const texts = laterTexts.neighbours;
-  const fields = useFields({ find: "" });
-  const wanted = fields.values.find.trim().toLowerCase();
-  const rows = homes
-    .filter(({ name }) => `${name} ${homeName(name)}`.toLowerCase().includes(wanted))
-    .sort(
-      (one, other) =>
-        Number(other.name === own) - Number(one.name === own) ||
-        one.name.localeCompare(other.name, "en", { numeric: true }),
-    );
-  const [home = "", gave = "", got = ""] = texts.columns;
-  const columns: Column<(typeof rows)[number]>[] = [
-    { heading: home, cell: ({ name }) => (name === own ? <b>{t.neighbours.you}</b> : homeName(name)) },
-    { heading: gave, cell: ({ isSilent, gaveWh }) => (isSilent ? t.unknown : energy(gaveWh)) },
-    { heading: got, cell: ({ isSilent, gotWh }) => (isSilent ? t.unknown : energy(gotWh)) },
-  ];
+function HomeName({ house }: { readonly house: House }): VNode {
   return (
-    <Section title={texts.all(homes.length)}>
-      {homes.length > FEW && <Field {...fields.bind("find")} label={texts.find} type="search" />}
-      {rows.length === 0 ? (
-        <p class="quiet">{texts.notFound}</p>
-      ) : (
-        <ShortTable columns={columns} rows={rows} />
-      )}
-    </Section>
+    <div class="house-row">
+      <HouseIcon house={house} height={0} />
+      <div>
+        {house.isOwn ? <b>{t.street.you}</b> : homeName(house.name)} {house.isDso && <DsoBadge />}
+        <small>{roleText(house)}</small>
+      </div>
+    </div>
   );
 }
 

@@ -1,15 +1,14 @@
-/** The Now screen. It shows the current power, the best time, today's totals, the latest trades and the prices. */
+/** The Now screen. It opens with the current power, today's saving and the street. The details follow below. */
 
 import type { VNode } from "preact";
 import type { PeriodSums } from "../../../api/household/accounts.ts";
 import { amount, energy, minorUnit } from "../../shared/format.ts";
 import { Split } from "../charts/split.tsx";
-import { TradeDiagram } from "../charts/tradeDiagram.tsx";
-import { type Fact, Facts, intervalText, Legend, Section, supplyFacts, WhenLoaded } from "../components.tsx";
+import { type Fact, Facts, Figure, Legend, Section, supplyFacts, WhenLoaded } from "../components.tsx";
 import { isLost, type LiveProps } from "../live.ts";
 import { t, unitWord } from "../messages.ts";
-import { originOf } from "../origin.ts";
-import { useBuckets, useLastInterval, useTrades } from "../queries.ts";
+import { originOf, roundedPower } from "../origin.ts";
+import { useBuckets, useLastInterval } from "../queries.ts";
 import { isPowerCurrent } from "../situation.ts";
 import {
   energyOf,
@@ -24,15 +23,20 @@ import {
 } from "../sums.ts";
 import { BestTime } from "./bestTime.tsx";
 import { MoneyNote } from "./moneyNote.tsx";
-import { Power } from "./power.tsx";
+import { billingOf, Power, PowerPicture } from "./power.tsx";
 import { Prices } from "./prices.tsx";
+import { Street } from "./street.tsx";
 
 export function Now({ live }: LiveProps): VNode {
   const today = useBuckets(live, "day");
-  const origin = originOf(live, useLastInterval(live), isLost.value);
+  const isOld = isLost.value || !isPowerCurrent(live);
   return (
     <>
-      <Power live={live} origin={origin} isOld={isLost.value || !isPowerCurrent(live)} />
+      <div class="hero">
+        <Power live={live} isOld={isOld} />
+        {today.value !== null && <Saving live={live} sums={mergeSums(today.value.map(({ sums }) => sums))} />}
+        <Street live={live} />
+      </div>
       <BestTime live={live} />
       <div class="columns">
         <div class="stack">
@@ -47,14 +51,33 @@ export function Now({ live }: LiveProps): VNode {
             </WhenLoaded>
           </Section>
         </div>
-        <div class="stack">
-          <LastTrades live={live} />
-        </div>
+        <PowerFlow live={live} isOld={isOld} />
         <div class="stack">
           <Prices live={live} />
         </div>
       </div>
     </>
+  );
+}
+
+/** Shows what sharing has saved today. A street whose prices allow no comparison sees the shared energy instead. */
+function Saving({ live, sums }: LiveProps & { readonly sums: PeriodSums }): VNode | null {
+  if (!isKnown(sums)) return null;
+  const texts = t.now.saving;
+  const money = moneyOf(sums, minorUnit());
+  const { toNeighbours = 0, fromNeighbours = 0 } = sums.energyWh;
+
+  const [title, figure, note] = isOnlyPossible(money)
+    ? [texts.possible, amount(money.wouldSave ?? 0), texts.notes.unregistered]
+    : money.saved === null
+      ? [texts.shared, energy(toNeighbours + fromNeighbours), texts.withNeighbours]
+      : [texts.saved, amount(money.saved), texts.notes[billingOf(live) ?? "plain"]];
+  return (
+    <div class="headline">
+      <h2>{title}</h2>
+      <Figure value={figure} unit="" />
+      <p class="age">{note}</p>
+    </div>
   );
 }
 
@@ -90,14 +113,16 @@ function MoneyToday({ live, ...money }: LiveProps & Money): VNode {
   );
 }
 
-function LastTrades({ live }: LiveProps): VNode {
-  const trades = useTrades(live, "last");
-  const isSettled = trades.value !== null && trades.lastInterval !== null;
+function PowerFlow({ live, isOld }: LiveProps & { readonly isOld: boolean }): VNode | null {
+  const origin = originOf(live, useLastInterval(live), isLost.value);
+  const power = live.power && roundedPower(live.power);
+  if (power === null || power.spareW === null) return null;
+
   return (
-    <Section title={isSettled ? `${t.now.street}, ${intervalText(live, trades.value.from)}` : t.now.street}>
-      <WhenLoaded live={live} query={trades}>
-        {(street) => <TradeDiagram {...street} own={live.home.name} />}
-      </WhenLoaded>
-    </Section>
+    <div class={isOld ? "stack old" : "stack"}>
+      <Section title={t.now.flow}>
+        <PowerPicture live={live} power={{ ...power, spareW: power.spareW }} origin={origin} />
+      </Section>
+    </div>
   );
 }

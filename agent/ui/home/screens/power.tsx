@@ -1,4 +1,4 @@
-/** The top of the Now screen: the measured power, and what is known about its origin. */
+/** The measured power on the Now screen, and what is known about its origin. */
 
 import type { VNode } from "preact";
 import { powerText } from "../../shared/locale.ts";
@@ -8,30 +8,33 @@ import type { Live, LiveProps } from "../live.ts";
 import { age, t } from "../messages.ts";
 import { type Origin, roundedPower } from "../origin.ts";
 
-export function Power({
-  live,
-  origin,
-  isOld,
-}: LiveProps & Readonly<{ origin: Origin; isOld: boolean }>): VNode {
+export function Power({ live, isOld }: LiveProps & { readonly isOld: boolean }): VNode {
   if (live.power === null)
     return (
-      <div class="waiting">
+      <div class="headline">
         <Title>{t.now.waiting}</Title>
-        <p class="lead">{t.now.waitingText}</p>
+        <p class="age">{t.now.waitingText}</p>
       </div>
     );
-  const { spareW, ...power } = roundedPower(live.power);
+
+  const { spareW, consumedW, ageSeconds } = roundedPower(live.power);
   const doing = spareW === null ? "using" : spareW === 0 ? "even" : spareW > 0 ? "giving" : "taking";
   return (
-    <div class={isOld ? "hero old" : "hero"}>
-      <div class="headline">
-        <Title>{(isOld ? t.now.was : t.now.is)[doing]}</Title>
-        <Figure {...powerText(Math.abs(spareW ?? power.consumedW ?? 0))} />
-        <p class="age">{(isOld ? t.now.last : t.now.measured)(age(power.ageSeconds + live.seconds))}</p>
-      </div>
-      {spareW !== null && <PowerPicture live={live} power={{ ...power, spareW }} origin={origin} />}
+    <div class={isOld ? "headline old" : "headline"}>
+      <Title>{(isOld ? t.now.was : t.now.is)[doing]}</Title>
+      <Figure {...powerText(Math.abs(spareW ?? consumedW ?? 0))} />
+      <p class="age">{(isOld ? t.now.last : t.now.measured)(age(ageSeconds + live.seconds))}</p>
     </div>
   );
+}
+
+/** Returns the condition under which trades change what the supplier bills, or null if they always do. */
+export function billingOf({ home, street }: Live): "unanswered" | "registered" | "unregistered" | null {
+  const { sharing, supplierPaidBy } = home;
+  if (sharing === "registered" || sharing === "unregistered") return sharing;
+  return sharing === undefined && supplierPaidBy === "homes" && street.mode === "grid-tied"
+    ? "unanswered"
+    : null;
 }
 
 export function PowerPicture(props: LiveProps & Readonly<{ power: KnownPower; origin: Origin }>): VNode {
@@ -39,7 +42,7 @@ export function PowerPicture(props: LiveProps & Readonly<{ power: KnownPower; or
   return (
     <figure>
       <Flow {...power} origin={origin} isIsland={live.street.mode === "islanded"} />
-      <figcaption>{captionOf(live, origin, power.spareW > 0 ? "giving" : "taking")}</figcaption>
+      <figcaption class="quiet">{captionOf(live, origin, power.spareW > 0 ? "giving" : "taking")}</figcaption>
     </figure>
   );
 }
@@ -50,10 +53,6 @@ function captionOf(live: Live, origin: Origin, doing: "giving" | "taking"): stri
   if (!("percent" in origin)) return origin.kind === "unknown" ? texts.unknown[doing] : "";
   const basis =
     origin.kind === "settled" ? texts.settled(intervalText(live, origin.interval)) : texts.estimate[doing];
-  const { sharing, supplierPaidBy } = live.home;
-  const isUnanswered =
-    sharing === undefined && supplierPaidBy === "homes" && live.street.mode === "grid-tied";
-  const answer = isUnanswered ? "unanswered" : sharing;
-  const hasNote = answer === "unanswered" || answer === "registered" || answer === "unregistered";
-  return hasNote && origin.percent > 0 ? `${basis} ${texts.billing[answer]}` : basis;
+  const billing = billingOf(live);
+  return billing !== null && origin.percent > 0 ? `${basis} ${texts.billing[billing]}` : basis;
 }

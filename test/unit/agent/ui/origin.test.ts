@@ -11,7 +11,6 @@ process.env.TZ = "Europe/Vienna";
 Object.defineProperty(globalThis, "navigator", { value: { language: "en-GB" }, configurable: true });
 const { outlookOf } = await import("../../../../agent/ui/bestTime/outlook.ts");
 const { BestTimeSection } = await import("../../../../agent/ui/bestTime/strip.tsx");
-const { nameLines } = await import("../../../../agent/ui/home/charts/nameLines.ts");
 const { originOf } = await import("../../../../agent/ui/home/origin.ts");
 const { PowerPicture } = await import("../../../../agent/ui/home/screens/power.tsx");
 const { situationOf } = await import("../../../../agent/ui/home/situation.ts");
@@ -58,16 +57,16 @@ const UNKNOWN = "Neighbours not known yet Grid not known yet";
 const test = suite("the origin of power");
 
 const EXAMPLES: readonly (readonly [string, Partial<Case>, ...string[]])[] = [
-  ["a buyer", {}, "Neighbours 100% Grid 0%", "last settled interval, 12:00–12:15."],
-  ["a seller", SELLER, "Neighbours 71% Grid 29%", "that neighbours do not buy earns 0.08"],
+  ["a buyer", {}, "Neighbours 100% Grid 0%", "percentages are those of 12:00–12:15."],
+  ["a seller", SELLER, "Neighbours 71% Grid 29%", "0.08 per kWh for what neighbours do not buy"],
   [
     "a seller before the first block",
     { ...SELLER, energyWh: null, streetW: null },
     UNKNOWN,
-    "that neighbours buy earns 0.20",
+    "neighbours pay you 0.20",
   ],
   ["1 Wh from the grid", { energyWh: { fromNeighbours: 999, fromSupplier: 1 } }, "Neighbours 99% Grid 1%"],
-  ["a home that exported until now", { energyWh: SELLER.energyWh }, UNKNOWN, "Where this power comes from"],
+  ["a home that exported until now", { energyWh: SELLER.energyWh }, UNKNOWN, "where this power came from"],
   ["late energy only", { energyWh: { lateConsumed: 900 } }, UNKNOWN],
   ["an interval that was settled long ago", { intervalsBehind: 3 }, UNKNOWN],
   ["a street that has become short", { signalW: -300 }, UNKNOWN],
@@ -83,7 +82,7 @@ const EXAMPLES: readonly (readonly [string, Partial<Case>, ...string[]])[] = [
     "supplier still bills",
     "0.08 per kWh for all",
   ],
-  ["a street that has not answered", { sharing: undefined }, "unless your grid operator allocates"],
+  ["a street that has not answered", { sharing: undefined }, "unless your street is registered"],
 ];
 for (const [name, change, ...expected] of EXAMPLES)
   test(`the picture for ${name}`, () => {
@@ -102,7 +101,7 @@ test("every share has its basis, and none contradicts the meter, the street's ba
     if (one.sharing === "unregistered") assert.not.match(best, /neighbours (do not )?buy|from neighbours/);
     const [neighbours, rest] = [...picture.matchAll(/(\d+)%/g)].map(([, digits]) => Number(digits));
     assert.is(html.includes("ribbon neighbours"), (neighbours ?? 0) > 0);
-    if (neighbours === undefined) return assert.not.match(html + picture, /ribbon grid|The shares/);
+    if (neighbours === undefined) return assert.not.match(html + picture, /ribbon grid|The percentages/);
     assert.is(neighbours + (rest ?? 0), 100);
     assert.ok(one.ageSeconds <= 60 && one.spareW !== 0);
     const isImport = one.spareW < 0;
@@ -110,7 +109,7 @@ test("every share has its basis, and none contradicts the meter, the street's ba
       assert.match(picture, "are an estimate");
       assert.match(best, isImport ? /kW to spare/ : /kW short/);
     } else {
-      assert.match(picture, /last settled interval, \d\d:\d\d–\d\d:\d\d/);
+      assert.match(picture, /percentages are those of \d\d:\d\d–\d\d:\d\d/);
       const { fromNeighbours = 0, fromSupplier = 0, toNeighbours = 0, toSupplier = 0 } = one.energyWh ?? {};
       const [traded, other] = isImport ? [fromNeighbours, fromSupplier] : [toNeighbours, toSupplier];
       assert.ok(one.intervalsBehind <= 2 && Math.abs(neighbours - (100 * traded) / (traded + other)) <= 1);
@@ -134,17 +133,6 @@ test("no headline names the grid, because the meter cannot tell it from the neig
         .join(),
       /grid|netz/i,
     );
-});
-
-test("a name in a chart is wrapped, and keeps all of its letters", () => {
-  assert.equal(nameLines("Oak 1 Sonnenhaus", 7.4), ["Oak 1", "Sonnenhaus"]);
-  assert.equal(nameLines("Müller-Öztürk (oak-4)", 7.4), ["Müller-", "Öztürk", "(oak-4)"]);
-  const property = fc.property(fc.string({ unit: "grapheme", maxLength: 75 }), (name) => {
-    const lines = nameLines(name, 7.4);
-    assert.is(lines.join("").replace(/\s/g, ""), name.replace(/\s/g, ""));
-    for (const line of lines) assert.ok(line.replace(/\p{M}/gu, "").match(/./gu)?.[16] === undefined, line);
-  });
-  fc.assert(property, { seed: propertySeed("nameLines") });
 });
 
 test.run();

@@ -1,0 +1,73 @@
+/** The first screen in small and large streets, with a fake agent. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { pageAssets } from "../../agent/web/shared/assets.ts";
+import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { withFakeHome } from "../support/browser/fakeHome.ts";
+import { DESK, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { FOREIGN_WH, fakeStreet } from "../support/fakes/fakeStreet.ts";
+
+const MAX_BYTES = 50_000;
+/** The sentences name the trades, and then the DSO with the confirmations. */
+const STREETS = [
+  [
+    2,
+    0,
+    "en-GB",
+    /You sold 420\sWh to .Bäckerei \(oak-2\).\./,
+    /computed the trades, and\s+2 of 2 homes confirmed/,
+  ],
+  [4, 1, "de-DE", /680\sWh an .Bäckerei .* und .Familie Müller-Öztürk .* verkauft/, /3 von 4 Haushalten/],
+  [60, 3, "de-DE", /900\sWh an 6 Nachbarn verkauft/, /Bäckerei .* hat den Handel berechnet, und\s+57 von 60/],
+] as const;
+
+const test = suite("the first screen");
+let browser: Chromium;
+test.before(async () => {
+  browser = await Chromium.start();
+});
+test.after(() => browser.close());
+
+for (const [homes, offline, language, ...sentences] of STREETS)
+  test(`shows a street of ${homes} homes and the saving without scrolling (${language})`, async () => {
+    const act = async (tab: Tab) => {
+      await tab.waitsFor(
+        "['.arrows', '.best svg', '.headline + .headline'].every((one) => document.querySelector(one))",
+      );
+      const text = await tab.evaluate("document.body.innerText");
+      for (const sentence of [...sentences, /1[.,]16/]) assert.match(text, sentence);
+      assert.not.match(text, `${FOREIGN_WH}`);
+
+      const count = (selector: string) => tab.page.locator(selector).count();
+      const drawn = [await count(".house"), await count(".house .confirmed"), await count(".house.offline")];
+      assert.equal(drawn, [homes, homes - offline, offline]);
+
+      for (const look of [{ ...PHONE, scheme: "dark" } as const, DESK]) {
+        await tab.look(look);
+        assert.equal(await pageFlaws(tab), []);
+        for (const part of [".headline + .headline", ".houses"]) {
+          const { y, height } = (await tab.page.locator(part).boundingBox())!;
+          assert.ok(y + height < look.height * 0.9, part);
+        }
+      }
+
+      await tab.page.emulateMedia({ reducedMotion: "reduce" });
+      await tab.waitsFor("document.getAnimations().length === 0");
+      const bytes = await loadedBytes(tab);
+      console.log(`first screen: ${bytes} bytes`);
+      assert.ok(bytes <= MAX_BYTES, `${bytes} bytes`);
+    };
+    await (
+      await withFakeHome(browser, { look: PHONE, language, ...fakeStreet(homes, offline), act })
+    ).close();
+  });
+
+test.run();
+
+async function loadedBytes(tab: Tab): Promise<number> {
+  const paths = await tab.evaluate(
+    "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
+  );
+  const loaded = pageAssets().filter(({ path }) => path === "/" || paths.includes(path));
+  return loaded.reduce((sum, { gzipped }) => sum + gzipped.length, 0);
+}
