@@ -46,7 +46,11 @@ export async function playDemo(
   const startAgent = (configFile: string, name: string) => {
     // The user's EDSO_* variables are meant for a real gateway.
     const settings = new AgentSettings(configFile, { ...dependencies, env: {} });
-    return superviseAgent(settings, stopping, { clock: live.clock, logger: loggerOf(name) });
+    return superviseAgent(settings, stopping, {
+      clock: live.clock,
+      logger: live.narrator.listenTo(name, loggerOf(name)),
+      transportOf: (transport, gateway) => live.narrator.cheat.wrap(transport, gateway),
+    });
   };
   const live: LiveStreet = new LiveStreet(street, startAgent, stopping);
   const closers: Closers = [street.removeSockets, () => live.stop()];

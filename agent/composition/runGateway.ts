@@ -37,6 +37,7 @@ import { writeStartNote } from "../files/startNote.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { StartProgress } from "../ports/startProgress.ts";
+import type { Transport } from "../ports/transport.ts";
 import type { AgentModules } from "../services/agentModules.ts";
 import { type Closers, closeAll, openAll } from "../services/base/closers.ts";
 import { Heartbeat } from "../services/heartbeat.ts";
@@ -62,8 +63,12 @@ import { pointMetersOf, startSummaries } from "./site.ts";
 import { controllersOf } from "./surplusControllers.ts";
 import { startTotals } from "./totals.ts";
 
-/** The clock and the log of a gateway that the demo runs in its own process. */
-export type Simulation = { readonly clock: Clock; readonly logger: Logger };
+/** The clock, the log and the network of a gateway that the demo runs in its own process. */
+export type Simulation = {
+  readonly clock: Clock;
+  readonly logger: Logger;
+  transportOf(real: Transport, gateway: Pick<AgentModules, "context" | "signer">): Transport;
+};
 
 type ReportedStart = RunStart & {
   readonly progress: StartProgress;
@@ -160,7 +165,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ownDirectory,
     ...choicesOf(config),
     ...disk,
-    transport: network.transport,
+    transport: start.simulation?.transportOf(network.transport, { context, signer }) ?? network.transport,
     unknownCallers: network.visitorAccess,
     ...publicPeerModulesOf(config),
     ...priceModulesOf(config, context.genesis.intervalMs, closers),

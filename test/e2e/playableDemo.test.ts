@@ -1,9 +1,11 @@
-/** Takes the five actions of docs/guides/demo.md in Chromium. */
+/** Takes the actions of docs/guides/demo.md in Chromium. */
 
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { agentClient } from "../../agent/adapters/http/client.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { eventually } from "../support/base/until.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { DESK, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
@@ -11,6 +13,7 @@ import { withPlayableDemo } from "../support/processes/playableDemo.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const WHAT = "the playable demo";
+const HOMES = ["solar-house", "hill-farm", "water-mill", "cottage"];
 const test = suite(WHAT);
 let browser: Chromium;
 test.before(async () => {
@@ -19,13 +22,22 @@ test.before(async () => {
 });
 test.after(() => browser.close());
 
-test("a visitor takes all five actions with nothing but the link, and the ledger stays valid", () =>
+test("a visitor takes every action with nothing but the link, and the ledger stays valid", () =>
   withTemporaryDirectory(async (directory) => {
     const data = join(directory, "street");
-    const exitCode = await withPlayableDemo(data, async (link) => {
+    const exitCode = await withPlayableDemo(data, async (link, log) => {
       const tab = await browser.open(link, DESK, { reducedMotion: "reduce" });
-      for (const step of [lookAround, changePrice, settleBills, unplugMeter, stopDso]) {
-        await step(tab, directory);
+      for (const step of [
+        lookAround,
+        advance,
+        cheat,
+        changePrice,
+        settleBills,
+        unplugMeter,
+        stopDso,
+        backUp,
+      ]) {
+        await step(tab, directory, log);
         console.log(`done: ${step.name}`);
       }
       assert.equal(tab.faults, []);
@@ -38,12 +50,48 @@ if (hasPrograms(WHAT, "chromium")) test.run();
 
 async function lookAround(tab: Tab): Promise<void> {
   await tab.sees("the forecast was off by");
+  await tab.sees("to cottage, hill-farm and water-mill.");
   for (const look of [{ ...PHONE, scheme: "dark" } as const, DESK]) {
     await tab.look(look);
     assert.equal(await pageFlaws(tab), []);
   }
   await tab.press("Money");
   await tab.sees("Open since");
+}
+
+async function advance(tab: Tab): Promise<void> {
+  await tab.press("Next quarter hour");
+  await tab.sees("computed the trades from the signed meter readings");
+  await tab.sees("Your street, 11:45–12:00");
+
+  // The pause ends this step, so that no later one depends on how long it takes.
+  await tab.press("Resume");
+  await tab.waitsFor("!document.body.innerText.includes('Your street, 11:45–12:00')");
+  await tab.press("Pause");
+  await tab.sees("The demo is paused.");
+}
+
+async function cheat(tab: Tab, directory: string, log: () => string): Promise<void> {
+  await tab.press("Make the DSO cheat");
+  await tab.sees("tried to charge you €0.85 for 5.0\u00a0kWh that it never delivered.");
+  await tab.sees("Nobody paid for the invented sale.");
+  await tab.sees("homes have just voted to replace the previous DSO");
+  await tab.press("Gateways’ logs");
+  await tab.sees("RECOMPUTED_OTHERWISE");
+  assert.equal(await pageFlaws(tab), []);
+
+  // The gateways' own logs and ledgers are independent of what the panel says.
+  assert.match(log(), /"input.refused","code":"RECOMPUTED_OTHERWISE"/);
+  const [, height] = /"dso.recalled","height":(\d+),[^}]*"invalid-proposal"/.exec(log())!;
+  for (const home of HOMES) {
+    const agent = agentClient(join(directory, "street", home, "agent.sock"));
+    await eventually(`${home} has the block`, async () => (await agent.intervals(Number(height))) !== null);
+    const trades = (await agent.intervals(Number(height)))!.flatMap((interval) => interval.trades);
+    assert.ok(trades.length > 0 && trades.every(({ wh }) => wh < 5_000), home);
+  }
+
+  await tab.does("Verify your entry", "Verify entry");
+  await tab.sees("This entry was verified");
 }
 
 async function changePrice(tab: Tab): Promise<void> {
@@ -62,7 +110,9 @@ async function settleBills(tab: Tab, directory: string): Promise<void> {
   await tab.does("Issue bills", "Issue 4 bills");
   await tab.sees("You have issued");
   await tab.press("Get a bank statement");
-  await tab.does(["Bank statement", { file: await tab.saveDownload(directory) }], "Book 4 payments");
+  const file = await tab.saveDownload(directory);
+  assert.is(file, join(directory, "bank-statement.csv"));
+  await tab.does(["Bank statement", { file }], "Book 4 payments");
   await tab.sees("You have booked 4 payments.");
   await tab.press("Balances");
   await tab.sees("All bills are paid.");
@@ -71,7 +121,9 @@ async function settleBills(tab: Tab, directory: string): Promise<void> {
 async function unplugMeter(tab: Tab): Promise<void> {
   await tab.press("Unplug a meter");
   await tab.sees("A meter is not providing readings");
-  await tab.does("Plug the meter in", "Now");
+  await tab.sees("No meter reading came from solar-house (you)");
+  await tab.press("Plug the meter in");
+  await tab.sees("The meters of solar-house (you) kept counting");
   await tab.sees("Settled late");
 
   await tab.press("Money");
@@ -84,11 +136,27 @@ async function unplugMeter(tab: Tab): Promise<void> {
 }
 
 async function stopDso(tab: Tab): Promise<void> {
-  const named = tab.page.locator(".demo [role=status]", { hasText: "The DSO is" });
-  const before = (await named.textContent())!;
   await tab.press("Stop the DSO");
+  await tab.sees("which computed them instead");
+  await tab.sees("3 of 4 homes confirmed them");
+  assert.is(await tab.evaluate("document.querySelectorAll('.houses .offline').length"), 1);
+
+  await tab.press("Warning");
   await tab.sees("One more offline home would stop your street");
-  await named.filter({ hasNotText: before }).waitFor();
   await tab.press("Start ");
+  await tab.sees("has now settled that energy late");
+  await tab.evaluate("location.hash = '#/health'");
   await tab.sees("4 of 4 gateways online");
+}
+
+/** The visitor returns from the manual, and makes a backup without knowing the password. */
+async function backUp(tab: Tab, directory: string): Promise<void> {
+  await tab.go(new URL("/manual/index.html", tab.page.url()).href);
+  await tab.press("Back to edso");
+  await tab.sees("Make the DSO cheat");
+
+  await tab.evaluate("location.hash = '#/backup'");
+  await tab.press("Make a backup", "button");
+  await tab.press("Download the backup");
+  await tab.saveDownload(directory);
 }

@@ -16,7 +16,16 @@ import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 
 const TOWN = "12345 Exampletown";
-const FAMILIES = ["Adler", "Berg", "Costa", "Dahl", "Evans", "Fontaine", "Greco", "Horvat"];
+const RESIDENTS = [
+  "Alex Adler",
+  "Birgit Berg",
+  "Carlos Costa",
+  "Dana Dahl",
+  "Emma Evans",
+  "Felix Fontaine",
+  "Giulia Greco",
+  "Hana Horvat",
+];
 const BILL_YAML = `issuer: |
   Demo Street Association
   1 Example Street, ${TOWN}
@@ -29,7 +38,7 @@ export async function issueFirstBills(modules: StreetModules, period: Period): P
   const open = async () => streetAccounting(await readStreetAccounts(modules));
   const empty = await open();
   const recipients = empty.recipients.map((account, index) => {
-    const tenant = { name: `Alex ${FAMILIES[index]}`, address: `${index + 1} Example Street, ${TOWN}` };
+    const tenant = { name: RESIDENTS[index] ?? "", address: `${index + 1} Example Street, ${TOWN}` };
     return [account, { tenant }] as const;
   });
   await (await planRecipients(empty, recipients)).commit();

@@ -1,4 +1,4 @@
-/** The dates of the playable street. It always starts in daylight, shortly after the end of a month. */
+/** The dates of the playable street. It always starts in daylight, shortly after the end of a summer month. */
 
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import type { IntervalIndex } from "../../core/units.ts";
@@ -8,10 +8,12 @@ import { METERED_SECONDS_PER_INTERVAL } from "../street/street.ts";
 
 export const INTERVAL_MS = METERED_SECONDS_PER_INTERVAL * 1_000;
 
-/** The day of the month and the local time at which the history ends. */
-const START = "03 10:45";
-/** Each day delays the start. This leaves three to six days before the whole month. */
-const HISTORY_DAYS = 36;
+/** The day of the month and the local time at which the history ends. With the default seed, three neighbours buy then. */
+const START = "03 11:45";
+/** The simulated sun shines from 06:00 to 20:00, which fits these months. No clock change falls into their history. */
+const SUNNY_MONTHS = /-0[6-9]$/;
+/** Each day delays the start. This leaves four to seven days before the whole month. */
+const HISTORY_DAYS = 37;
 
 export type Calendar = {
   readonly timeZone: string;
@@ -24,8 +26,9 @@ export type Calendar = {
 /** Returns the newest dates whose history has ended by `nowMs`. */
 export function calendarAt(time: LocalTime, nowMs: number): Calendar {
   const startIn = (month: string) => time.instantOf(`${month}-${START}`);
-  const current = dateAt(time, nowMs, "month");
-  const month = startIn(current) <= nowMs ? current : laterDate(current, -1);
+  let month = dateAt(time, nowMs, "month");
+  while (startIn(month) > nowMs || !SUNNY_MONTHS.test(month)) month = laterDate(month, -1);
+
   return {
     timeZone: time.zone,
     billed: {

@@ -1,12 +1,13 @@
 /**
- * Runs the gateways of the playable street. Their clock skips to the end of an interval only while a change waits.
- * Skipping all the time would outdate a review of prices while the visitor reads it.
+ * Runs the gateways of the playable street. Their clock skips to the end of an interval after a button, while a change
+ * waits, and at a steady pace while a visitor watches.
  */
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { agentClient } from "../../adapters/http/client.ts";
+import { monotonicMs } from "../../base/timers.ts";
 import { Turns } from "../../base/turns.ts";
 import type { RunningAgent } from "../../cli/shared/dependencies.ts";
 import { pause } from "../../cli/shared/terminal/terminal.ts";
@@ -21,6 +22,8 @@ import { type GatewayPlace, gatewayConfig } from "../street/setup.ts";
 import { INTERVAL_MS } from "./calendar.ts";
 import type { PlayableStreet } from "./history.ts";
 import { startHomeLine } from "./homeMeters.ts";
+import { Narrator } from "./narrator.ts";
+import { Pace } from "./pace.ts";
 import { type SkippingClock, skippingClock } from "./skippingClock.ts";
 
 const POLL_MS = 1_000;
@@ -29,7 +32,7 @@ const READING_MS = 2_500;
 /** The clock skips to new prices that start within this many intervals. */
 const PRICES_WITHIN = 4;
 /** A gateway needs two boundaries for its next reading, and one more block settles the gap before it. */
-const SKIPS_AFTER = { "unplug-meter": 1, "plug-meter": 3, "stop-dso": 1, "start-gateway": 3 } as const;
+const SKIPS_AFTER_GAP = 3;
 /** A busy computer may read a meter too late, which prolongs the gap. The clock then skips at most this much further. */
 const MAX_SKIPS_FOR_GAP = 12;
 
@@ -38,6 +41,8 @@ type StartAgent = (configFile: string, name: string) => Promise<RunningAgent>;
 /** Owns the clock, the agents and the simulated buses. */
 export class LiveStreet {
   readonly clock: SkippingClock;
+  readonly narrator: Narrator;
+  readonly #pace = new Pace();
   readonly #street: PlayableStreet;
   readonly #startAgent: StartAgent;
   readonly #failed = new AbortController();
@@ -46,6 +51,7 @@ export class LiveStreet {
   readonly #lines = new Map<GatewayPlace, SimulatedLine>();
   /** No gateway starts or stops during a skip. */
   readonly #turns = new Turns();
+  #dso = "";
   #isUnplugged = false;
   #isSkipping = false;
   #skipsLeft = 0;
@@ -54,6 +60,7 @@ export class LiveStreet {
   constructor(street: PlayableStreet, startAgent: StartAgent, stopping: AbortSignal) {
     // The gateways start within the history's last interval, so that they measure all of the next one.
     this.clock = skippingClock((street.calendar.live - 0.5) * INTERVAL_MS);
+    this.narrator = new Narrator(street);
     this.#street = street;
     this.#startAgent = startAgent;
     this.#ending = AbortSignal.any([stopping, this.#failed.signal]);
@@ -71,7 +78,7 @@ export class LiveStreet {
     }
   }
 
-  /** Skips intervals whenever a change waits, until the demo is stopped. Throws the failure of an agent. */
+  /** Skips intervals whenever that is due, until the demo is stopped. Throws the failure of an agent. */
   async run(): Promise<void> {
     while (!this.#ending.aborted) {
       // An agent does not answer while it restarts with new settings.
@@ -89,25 +96,46 @@ export class LiveStreet {
     await Promise.all([...this.#lines.values()].map((line) => line.stop()));
   }
 
-  async view(): Promise<DemoView> {
+  view(): DemoView {
+    const leftMs = this.#pace.leftMs(monotonicMs());
     return {
-      dso: (await this.#client().status()).office?.dsoName ?? "",
+      dso: this.#dso,
       stopped: this.#stopped()?.household.name ?? null,
       isUnplugged: this.#isUnplugged,
       isSkipping: this.#isSkipping,
+      isPaused: this.#pace.isPaused,
+      nextInSeconds: leftMs === null ? null : Math.ceil(leftMs / 1_000),
+      action: this.narrator.action,
+      story: this.narrator.story,
     };
+  }
+
+  watch(): void {
+    this.#pace.watch(monotonicMs());
+  }
+
+  pause(isPaused: boolean): void {
+    this.#pace.isPaused = isPaused;
+    this.#pace.restart(monotonicMs());
   }
 
   act(action: DemoAction): Promise<void> {
     return this.#turns.take(async () => {
+      await this.narrator.begin(action, this.#client());
+
       const stopped = this.#stopped();
       if (action === "unplug-meter" || action === "plug-meter") this.#setUnplugged(action === "unplug-meter");
       // The street would lose its quorum with a second stopped gateway.
       if (action === "stop-dso" && stopped === undefined) await this.#stopDso();
       if (action === "start-gateway" && stopped !== undefined) await this.#startGateway(stopped);
-      this.#skipsLeft = Math.max(this.#skipsLeft, SKIPS_AFTER[action]);
-      this.#skipsForGap = action === "plug-meter" || action === "start-gateway" ? MAX_SKIPS_FOR_GAP : 0;
+      if (action === "cheat") this.narrator.cheat.arm();
+
+      const endsGap = action === "plug-meter" || action === "start-gateway";
+      this.#skipsLeft = Math.max(this.#skipsLeft, endsGap ? SKIPS_AFTER_GAP : 1);
+      this.#skipsForGap = endsGap ? MAX_SKIPS_FOR_GAP : 0;
       this.#isSkipping = true;
+
+      if (action === "stop-dso" || action === "cheat") await this.#castBallots();
     });
   }
 
@@ -126,7 +154,7 @@ export class LiveStreet {
   }
 
   async #stopDso(): Promise<void> {
-    const { dso } = await this.view();
+    const dso = (await this.#client().status()).office?.dsoName;
     for (const [place, agent] of this.#agents) {
       if (place.household.name !== dso) continue;
       this.#agents.delete(place);
@@ -134,19 +162,44 @@ export class LiveStreet {
     }
   }
 
+  /**
+   * A new term begins without ballots, so the next recall could elect the visitor's gateway, and "Stop the DSO" would
+   * then stop the dashboard. The neighbours therefore vote for each other again, in the block of the recall.
+   */
+  async #castBallots(): Promise<void> {
+    const neighbours = [...this.#agents.keys()].filter((place) => place !== this.#street.own);
+    for (const [index, { socketPath }] of neighbours.entries()) {
+      const candidate = neighbours.at(index - 1)?.household.name ?? null;
+      // A gateway that has just started may refuse. The others' ballots are enough.
+      await agentClient(socketPath)
+        .castBallot({ candidate })
+        .catch((error) => isAgentError(error) || Promise.reject(error));
+    }
+  }
+
   async #skipIfDue(): Promise<void> {
     const agent = this.#client();
-    const { settlement, voters } = await agent.status();
+    const { settlement, voters, office } = await agent.status();
+    this.#dso = office?.dsoName ?? "";
     if (settlement.unsettledIntervals > 0 || voters.connected < this.#agents.size) return;
-    const { changes } = await agent.changes();
-    const { policies, nextInterval } = await agent.policies();
+
     if (this.#skipsLeft === 0 && this.#skipsForGap > 0) {
       const hasGap = (await agent.charter()).members.some(({ openGaps = [] }) => openGaps.length > 0);
       this.#skipsForGap = hasGap ? this.#skipsForGap - 1 : 0;
       this.#skipsLeft = hasGap ? 1 : 0;
     }
+
+    // The last skip is settled, so the visitor now gets time to look at its result.
+    if (this.#isSkipping && this.#skipsLeft === 0) {
+      this.#pace.restart(monotonicMs(), this.narrator.action !== null);
+      await this.narrator.finish(agent);
+    }
+
+    const { changes } = await agent.changes();
+    const { policies, nextInterval } = await agent.policies();
     this.#isSkipping =
       this.#skipsLeft > 0 ||
+      this.#pace.leftMs(monotonicMs()) === 0 ||
       changes.some(({ state }) => state === "waiting") ||
       policies.some(({ from }) => from > nextInterval && from <= nextInterval + PRICES_WITHIN);
     this.#skipsLeft = Math.max(0, this.#skipsLeft - 1);

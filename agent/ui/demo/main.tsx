@@ -7,6 +7,10 @@ import { type HeldSecrets, secretsHolder } from "../adminKey/heldKey.ts";
 import { post } from "../gateway.ts";
 import { Panel } from "./panel.tsx";
 
+/** These screens ask for the owner's password. Others may ask for that of a mail server. */
+const ASKS_FOR_PASSWORD = /^#\/(backup|access|sign-in)\b/;
+
+const filled = new WeakSet<Element>();
 const token = new URLSearchParams(location.search).get("demo") ?? "";
 const pathOf = (route: string) => `/demo/${route}?${new URLSearchParams({ demo: token })}`;
 
@@ -26,5 +30,18 @@ async function open(): Promise<void> {
   new MutationObserver(() => panel.isConnected || document.body.prepend(panel)).observe(document.body, {
     childList: true,
   });
+  new MutationObserver(fillPasswords).observe(document.body, { childList: true, subtree: true });
   document.head.append(Object.assign(document.createElement("script"), { type: "module", src: "/page.js" }));
+}
+
+/** The visitor has never chosen the password, so the demo enters it once in each field, as a password manager would. */
+function fillPasswords(): void {
+  if (!ASKS_FOR_PASSWORD.test(location.hash)) return;
+
+  for (const field of document.querySelectorAll<HTMLInputElement>("[autocomplete=current-password]")) {
+    if (filled.has(field)) continue;
+    filled.add(field);
+    field.value = token;
+    field.dispatchEvent(new Event("input", { bubbles: true }));
+  }
 }

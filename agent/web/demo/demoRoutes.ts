@@ -3,16 +3,46 @@
 import { type Context, Hono } from "hono";
 import { Turns } from "../../base/turns.ts";
 import { keyHash, type OwnerFiles } from "../../config/stored/ownerFiles.ts";
-import { startSession } from "../access/cookies.ts";
+import { sessionOf, startSession } from "../access/cookies.ts";
 import { clientOf } from "../clients.ts";
 import { ownPageOnly, refuse } from "../guards.ts";
 import type { Owner } from "../owner/owner.ts";
 import type { PageModules } from "../pageModules.ts";
 import { assetText, pageAssets, serveAsset } from "../shared/assets.ts";
 
-const ACTIONS = ["unplug-meter", "plug-meter", "stop-dso", "start-gateway"] as const;
+const ACTIONS = [
+  "next-interval",
+  "cheat",
+  "unplug-meter",
+  "plug-meter",
+  "stop-dso",
+  "start-gateway",
+] as const;
 
 export type DemoAction = (typeof ACTIONS)[number];
+
+/** What has happened after a button. Homes are given by name. */
+export type DemoStory = {
+  /** The end of the quarter hour that the story is about, and the DSO that has settled it. */
+  readonly endMs: number;
+  readonly dso: string;
+  /** The sale that a DSO has invented. `amount` is in micro-coins. */
+  readonly cheat: Readonly<{
+    by: string;
+    victim: string;
+    wh: number;
+    amount: string | null;
+    refusedBy: readonly string[];
+  }> | null;
+  readonly recall: { readonly former: string; readonly by: readonly string[] } | null;
+  /** The homes that have sent no reading, and those whose energy was settled late. */
+  readonly missing: readonly string[];
+  readonly late: readonly string[];
+  /** The visitor's first statement line in that block. */
+  readonly reference: string | null;
+  /** What the gateways have logged about that block. */
+  readonly log: readonly string[];
+};
 
 export type DemoView = {
   readonly dso: string;
@@ -20,6 +50,12 @@ export type DemoView = {
   readonly stopped: string | null;
   readonly isUnplugged: boolean;
   readonly isSkipping: boolean;
+  readonly isPaused: boolean;
+  /** The time until the demo ends the quarter hour by itself. Null while it is paused, or nobody watches. */
+  readonly nextInSeconds: number | null;
+  /** The button whose outcome is not known yet. */
+  readonly action: DemoAction | null;
+  readonly story: DemoStory | null;
 };
 
 export type DemoModules = {
@@ -27,7 +63,13 @@ export type DemoModules = {
   readonly token: string;
   readonly sealedKey: Uint8Array;
   readonly files: OwnerFiles;
-  readonly street: { view(): Promise<DemoView>; act(action: DemoAction): Promise<void> };
+  readonly street: {
+    view(): DemoView;
+    /** Notes that a browser shows the street. */
+    watch(): void;
+    pause(isPaused: boolean): void;
+    act(action: DemoAction): Promise<void>;
+  };
   bankStatement(): Promise<string>;
 };
 
@@ -38,7 +80,13 @@ export function demoRoutes(demo: DemoModules): NonNullable<PageModules["demoRout
   const signIns = new Turns();
   return ({ owner, sessions }) => {
     const app = new Hono();
-    app.get("/", async (context, next) => (hasToken(context) ? context.html(demoDocument()) : next()));
+    app.get("/", async (context, next) => {
+      if (hasToken(context)) return context.html(demoDocument());
+
+      // A link in the manual has no token. A browser that has signed in with it gets its buttons back.
+      const visitor = await owner.visitor(await sessionOf(context, sessions, "owner"), undefined);
+      return visitor?.as === "owner" ? context.redirect(`/?${new URLSearchParams({ demo: token })}`) : next();
+    });
     for (const asset of pageAssets("demo")) app.get(asset.path, (context) => serveAsset(context, asset));
     app.use("/demo/*", ownPageOnly(), async (context, next) =>
       hasToken(context) ? next() : refuse(context, 401, "PAGE_NO_SESSION"),
@@ -48,16 +96,25 @@ export function demoRoutes(demo: DemoModules): NonNullable<PageModules["demoRout
       await startSession(context, sessions, { role: "owner" }, credential);
       return context.json({ sealedKey: Buffer.from(demo.sealedKey).toString("base64") });
     });
-    app.post("/demo/view", async (context) => context.json(await street.view()));
-    for (const action of ACTIONS)
-      app.post(`/demo/${action}`, async (context) => {
-        await street.act(action);
-        return context.json(await street.view());
+    for (const [route, command] of Object.entries(commandsOf(street)))
+      app.post(`/demo/${route}`, async (context) => {
+        await command();
+        return context.json(street.view());
       });
     app.get("/demo/bank-statement.csv", async (context) =>
       context.body(await demo.bankStatement(), 200, { "content-type": "text/csv; charset=utf-8" }),
     );
     return app;
+  };
+}
+
+function commandsOf(street: DemoModules["street"]): Readonly<Record<string, () => unknown>> {
+  return {
+    view: () => {},
+    watch: () => street.watch(),
+    pause: () => street.pause(true),
+    resume: () => street.pause(false),
+    ...Object.fromEntries(ACTIONS.map((action) => [action, () => street.act(action)])),
   };
 }
 

@@ -10,7 +10,19 @@ import { type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 
 const TOKEN = "copper-lantern-meadow-river";
 const QUERY = `?demo=${TOKEN}`;
-const POSTED = ["sign-in", "view", "unplug-meter", "plug-meter", "stop-dso", "start-gateway"];
+const POSTED = [
+  "sign-in",
+  "view",
+  "watch",
+  "pause",
+  "resume",
+  "next-interval",
+  "cheat",
+  "unplug-meter",
+  "plug-meter",
+  "stop-dso",
+  "start-gateway",
+];
 const test = suite("the demo's shortcuts");
 
 function withDemo(use: (page: PageWorld) => Promise<void>): Promise<void> {
@@ -19,7 +31,7 @@ function withDemo(use: (page: PageWorld) => Promise<void>): Promise<void> {
       token: TOKEN,
       sealedKey: new Uint8Array(3),
       files: new OwnerFiles(directory, randomBytes),
-      street: { view: async () => ({}) as DemoView, act: async () => {} },
+      street: { view: () => ({}) as DemoView, watch: () => {}, pause: () => {}, act: async () => {} },
       bankStatement: async () => "",
     });
     return withPage({ directory, demoRoutes: routes }, use);
@@ -37,6 +49,13 @@ test("work only with the link's token", () =>
   withDemo(async (page) => {
     for (const query of ["", "?demo=", QUERY.slice(0, -1)]) await assertShortcuts(page, query, 401);
     await assertShortcuts(page, QUERY, 200);
+  }));
+
+test("come back at the plain address, but only in a browser that has signed in", () =>
+  withDemo(async ({ ask }) => {
+    assert.not.match((await ask("/")).body, /demo/);
+    await ask(`/demo/sign-in${QUERY}`, {});
+    assert.match((await ask("/")).body, "/demo.js");
   }));
 
 test("refuse another origin", () =>

@@ -1,0 +1,72 @@
+/** Tells what has happened after a button, and links to the proof. */
+
+import type { VNode } from "preact";
+import type { DemoAction, DemoStory } from "../../web/demo/demoRoutes.ts";
+import { homeName, lastEvent } from "../home/live.ts";
+import { listText } from "../home/messages.ts";
+import { amount, clock, energy } from "../shared/format.ts";
+import { translated } from "../shared/translated.ts";
+import { de, en } from "./texts.ts";
+
+const t = translated({ en, de });
+
+/** `running` is the button whose outcome is not known yet. */
+export function Story(props: Readonly<{ running: DemoAction | null; story: DemoStory | null }>): VNode {
+  const { running } = props;
+  const story = running === null ? props.story : null;
+  const [first, ...rest] = story === null ? [] : sentencesOf(story);
+
+  return (
+    <div class={story?.cheat ? "demo-story cheated" : "demo-story"}>
+      <p role="status">
+        {story === null ? running === null ? t.welcome : t.running[running] : <b>{first}</b>} {rest.join(" ")}
+      </p>
+      {story !== null && (
+        <>
+          {story.reference === null ? (
+            <a href="#/health">{t.health}</a>
+          ) : (
+            <a href={`#/why/${story.reference}`}>{t.entry}</a>
+          )}
+          <details key={story.endMs}>
+            <summary>{t.log}</summary>
+            <code>{story.log.join("\n")}</code>
+          </details>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** Each sentence is there only if its event has occurred, whichever button was pressed. */
+function sentencesOf({ endMs, dso, cheat, recall, missing, late }: DemoStory): readonly string[] {
+  const time = clock(endMs);
+  const sentences: string[] = [];
+
+  if (cheat !== null) {
+    const victim = isOwn(cheat.victim) ? null : nameOf(cheat.victim);
+    const charge = cheat.amount === null ? null : amount(cheat.amount);
+    sentences.push(t.cheated({ time, name: nameOf(cheat.by), victim, charge, energy: energy(cheat.wh) }));
+    if (cheat.refusedBy.length > 0) sentences.push(t.refused(namesOf(cheat.refusedBy)));
+    if (recall !== null) sentences.push(t.replaced(nameOf(cheat.by), nameOf(dso)));
+  } else if (recall !== null) {
+    sentences.push(t.silent(time, nameOf(recall.former)), t.elected(namesOf(recall.by), nameOf(dso)));
+  }
+
+  if (late.length > 0) sentences.push(t.late(namesOf(late)));
+  if (missing.length > 0) sentences.push(t.missing(namesOf(missing)));
+  if (recall === null && late.length === 0) sentences.push(t.settled(time, nameOf(dso)));
+  return sentences;
+}
+
+function isOwn(name: string): boolean {
+  return name === lastEvent.value?.home?.name;
+}
+
+function nameOf(name: string): string {
+  return isOwn(name) ? t.you(homeName(name)) : homeName(name);
+}
+
+function namesOf(names: readonly string[]): string {
+  return listText([...names].sort((one, other) => Number(isOwn(other)) - Number(isOwn(one))).map(nameOf));
+}
