@@ -10,6 +10,7 @@ import { admin } from "./admin.ts";
 import { bestTime } from "./bestTime.ts";
 import { bills } from "./bills.ts";
 import { dashboard } from "./dashboard.ts";
+import { demoAnimation } from "./demoAnimation.ts";
 import { estimate } from "./estimate.ts";
 import { mainScreens } from "./mainScreens.ts";
 import { meters } from "./meters.ts";
@@ -21,6 +22,7 @@ import { Screenshots } from "./screenshots.ts";
 import { settings } from "./settings.ts";
 import { setup } from "./setup.ts";
 import { site } from "./site.ts";
+import { street } from "./street.ts";
 import { wizard } from "./wizard.ts";
 
 type TakeSet = (browser: Chromium, shots: Screenshots) => Promise<void>;
@@ -29,10 +31,12 @@ type Options = { readonly sets: readonly TakeSet[]; readonly out: string | undef
 const SETS = new Map<string, TakeSet>(
   Object.entries({
     main: mainScreens,
+    demo: demoAnimation,
     wizard,
     setup,
     admin,
     dashboard,
+    street,
     "best-time": bestTime,
     "now-and-health": nowAndHealth,
     settings,

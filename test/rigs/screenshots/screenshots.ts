@@ -6,7 +6,7 @@ import type { Tab } from "../../support/browser/chromium.ts";
 import { pageFlaws } from "../../support/browser/pageFlaws.ts";
 
 /** A server's default font is unlike any phone's. Debian packages this font as fonts-inter. */
-const SET_FONT = `document.documentElement.style.setProperty("--font", "Inter, system-ui");
+export const SET_FONT = `document.documentElement.style.setProperty("--font", "Inter, system-ui");
   document.body.style.fontFamily = "Inter, system-ui"`;
 const MARGIN_PX = 16;
 
@@ -60,6 +60,14 @@ export class Screenshots {
         ? input
         : execFileSync("pngquant", ["--nofs", "--strip", `${colours}`, "-"], { input }),
     );
+    console.log(path);
+  }
+
+  /** Saves a finished picture as `NAME.png`. */
+  async save(name: string, png: Uint8Array): Promise<void> {
+    const path = join(this.#directory, `${name}.png`);
+    await mkdir(this.#directory, { recursive: true });
+    await writeFile(path, png);
     console.log(path);
   }
 
