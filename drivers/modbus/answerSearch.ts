@@ -81,18 +81,27 @@ export function awaitedAnswer(request: Uint8Array): AwaitedAnswer {
  * found instead.
  */
 export function searchAnswer(bytes: Uint8Array, awaited: AwaitedAnswer): SearchResult {
+  // An echo is removed first, so that its bytes are not searched for a response. A single write's echo equals the
+  // response, so only `isEchoDue` can tell those apart.
   const isOwnAnswer = isSingleWriteCode(awaited.functionCode);
   if (!isOwnAnswer && startsWith(bytes, awaited.request))
     return { kind: "echo", rest: bytes.slice(awaited.request.length) };
+
+  // Noise can precede the response, so every position is tried.
   for (let start = 0; start + EXCEPTION_BYTES <= bytes.length; start++) {
     const frame = awaitedFrameAt(bytes, start, awaited);
     if (frame === null) continue;
     const isEcho = awaited.isEchoDue === true && frame[1] === awaited.functionCode;
     return isEcho ? { kind: "echo", rest: bytes.slice(start + frame.length) } : { kind: "answer", frame };
   }
+
+  // The missing code is filled in, because the library accepts only a complete exception.
   if (isBareException(bytes, awaited))
     return { kind: "answer", frame: withCrc(Uint8Array.of(...bytes.subarray(0, -CRC_BYTES), 0)) };
+
+  // The start of an echo can be as long as the response, and must not count as a damaged one.
   if (!isOwnAnswer && startsWith(awaited.request, bytes)) return { kind: "incomplete" };
+
   const foreign = leadingFrame(bytes);
   if (foreign !== null) return { kind: "foreign", frame: foreign, rest: bytes.slice(foreign.length) };
   return {
@@ -145,6 +154,8 @@ function awaitedFrameAt(bytes: Uint8Array, start: number, awaited: AwaitedAnswer
   const isException = functionCode === (awaited.functionCode | EXCEPTION_FLAG);
   if (!isException && functionCode !== awaited.functionCode) return null;
   if (!isException && !repeats(bytes.subarray(start), awaited)) return null;
+
+  // The request determines the length, so the frame's end is found without timing the silence after it.
   const length = isException ? EXCEPTION_BYTES : answerCharacters(awaited.functionCode, awaited.count);
   if (start + length > bytes.length) return null;
   const frame = bytes.slice(start, start + length);

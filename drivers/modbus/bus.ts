@@ -57,6 +57,7 @@ export class Bus {
     this.#options = options;
     this.#queue = new JobQueue(options.tuning.maxQueued);
     this.#pace = new RequestPacer(options);
+
     const address = readLineAddress(options.path);
     const listener: PortListener = {
       onForeignFrame: (frame) => this.#noteForeignFrame(frame),
@@ -67,6 +68,7 @@ export class Bus {
         options.onTraffic?.(traffic);
       },
     };
+
     this.#port = new PortKeeper({
       ...options,
       address,
@@ -115,12 +117,19 @@ export class Bus {
   async ask(request: BusTask): Promise<readonly LineAnswer[]> {
     if (this.#isClosed) throw new DriverError("DRIVER_CLOSED", { path: this.#options.path });
     if (!this.#port.isOpen) throw this.#port.unavailableError();
+
+    // Only a task that can wait is refused during the back-off. A sample at a boundary is still tried, so a meter that
+    // has recovered loses no reading.
     const { unitId } = request;
     const restMs = this.#healthOf(unitId).restsUntilMs - performance.now();
     if (request.canWait === true && restMs > 0)
       throw new DriverError("DRIVER_RESTING", { unitId, forMs: Math.ceil(restMs) });
+
     return await new Promise((resolve, reject) => {
       this.#queue.push({ request, resolve, reject });
+
+      // A single loop serves the queue, because a bus carries one transaction at a time (MODBUS over Serial Line V1.02,
+      // section 2.4.1).
       this.#serving ??= this.#serve();
     });
   }
@@ -156,6 +165,7 @@ export class Bus {
   async #serve(): Promise<void> {
     const isPatient = ({ unitId }: BusTask) => this.#isDefective(unitId);
     for (let job = this.#queue.take(isPatient); job !== undefined; job = this.#queue.take(isPatient)) {
+      // A job has left the queue by now, but must still fail at once if the port is lost or closed.
       this.#rejectCurrent = job.reject;
       try {
         job.resolve(await this.#perform(job.request));
@@ -163,6 +173,7 @@ export class Bus {
         job.reject(error);
       }
     }
+
     this.#rejectCurrent = null;
     this.#serving = null;
   }
@@ -175,6 +186,8 @@ export class Bus {
         answers.push(
           isWrite(each) ? await this.#write(request, each) : await this.#readWithRetries(request, each),
         );
+
+      // Only a whole task clears the failures, so a meter that answers just its first request still counts as failing.
       this.#health.delete(unitId);
       return answers;
     } catch (error) {
@@ -228,11 +241,14 @@ export class Bus {
       // An exception response is enough, because it proves that the oldest outstanding read has finished.
       await this.#roundTrip(request, probe, attempt).catch(rethrowUnlessRefused);
     }
+
     return await this.#roundTrip(request, asked, attempt);
   }
 
   async #needsProbe(unitId: number, asked: LineRequest): Promise<boolean> {
     if (this.#open.isAmbiguous(unitId, shapeOfRequest(asked), performance.now())) return true;
+
+    // The response to a single write equals its echo, so a read must first show whether this bus echoes.
     return isSingleWriteCode(functionCodeOf(asked)) && !(await this.#port.connection()).isEchoKnown;
   }
 
@@ -240,10 +256,15 @@ export class Bus {
     const { unitId } = request;
     const shape = shapeOfRequest(asked);
     const connection = await this.#port.connection();
+
     await connection.silence(this.#pace.gapMs(request, attempt, connection.isJustConnected));
     this.#pace.noteAsked(unitId);
+
+    // The request is recorded before it is sent, because after a timeout its response may still arrive. Modbus TCP
+    // needs no record, because its responses carry a transaction id.
     const untilMs = performance.now() + this.#options.tuning.lateAnswerMs;
     if (!connection.isNumbered) this.#open.noteSent(unitId, shape, untilMs);
+
     try {
       const asking = connection.ask(unitId, asked, this.#pace.timeoutMs(request, asked));
       const answer = await timed(asking, this.#options.onRequest);
@@ -260,6 +281,8 @@ export class Bus {
   async #noteFailure(unitId: number, error: DriverError): Promise<void> {
     const counter = counterOfError(error);
     if (counter !== null) countFor(this.#counters, unitId, counter);
+
+    // An exception is a response, so it ends an outstanding request. A timeout or a damaged frame does not.
     if (error.code === "DRIVER_EXCEPTION") this.#open.noteException(unitId);
     if (this.#pace.noteEnded(error) === "dead") await this.#port.renew();
   }

@@ -73,6 +73,7 @@ export class Connection {
     this.#options = options;
     const framing = options.address.kind === "modbus-tcp" ? tcpFraming() : rtuFraming();
     this.#isNumbered = framing.isNumbered;
+
     this.#port = new LinePort(
       channelOf(options.address, options.settings, options.rs485),
       framing,
@@ -112,6 +113,8 @@ export class Connection {
         else resolve();
       });
     });
+
+    // Bytes from before this session belong to no request of it.
     await this.#port.flush();
     this.#checkAlive();
   }
@@ -122,6 +125,7 @@ export class Connection {
    * @throws DriverError `DRIVER_PORT_GONE` or `DRIVER_CLOSED` if the connection ends in the meantime
    */
   async silence(silenceMs: number): Promise<void> {
+    // A byte that arrives during the wait moves the last activity, so the remaining time is computed again.
     for (let waits = 0; waits < MAX_SILENCE_WAITS; waits++) {
       this.#checkAlive();
       const remainingMs = this.#port.lastActivityMs + silenceMs - performance.now();
@@ -140,6 +144,7 @@ export class Connection {
   async ask(unitId: number, request: LineRequest, timeoutMs: number): Promise<LineAnswer> {
     await this.#port.flush();
     this.#checkAlive();
+
     const count = countOf(request);
     const facts = {
       unitId,
@@ -154,6 +159,7 @@ export class Connection {
       response: this.#port.response,
       receivedAtMs: this.#options.nowMs(),
     };
+
     if (isWrite(request)) {
       if (shapeOfWritten(frame.response).echoed !== shapeOfRequest(request).echoed)
         throw new DriverError("DRIVER_BAD_ANSWER", {
@@ -162,6 +168,7 @@ export class Connection {
         });
       return { words: [], frame };
     }
+
     const words = wordsOf(request, result);
     if (words.length !== count)
       throw new DriverError("DRIVER_BAD_ANSWER", { ...facts, registers: words.length });
@@ -176,14 +183,19 @@ export class Connection {
 
   #request(facts: RequestFacts, request: LineRequest): Promise<Result> {
     return new Promise((resolve, reject) => {
+      // Losing the port stops the library's timers, so its callback would never come.
       const onEnd = (): void => reject(this.#loss);
       this.#ended.signal.addEventListener("abort", onEnd, { once: true });
+
       const onSettled = (cause: unknown, result: Result): void => {
         this.#ended.signal.removeEventListener("abort", onEnd);
+
+        // The library reports only that the request failed. What the port has seen tells the causes apart.
         const evidence = this.#port.finish();
         if (cause) reject(translateRequestFailure(cause, facts, evidence));
         else resolve(result);
       };
+
       this.#client.setTimeout(facts.timeoutMs);
       this.#send(facts.unitId, request, onSettled);
     });
@@ -198,8 +210,10 @@ export class Connection {
       else this.#client.writeFC3(unitId, address, count, onSettled);
       return;
     }
+
     // The library's result for a write adds nothing to what the frame contains.
     const onWritten = (cause: unknown): void => onSettled(cause, undefined);
+
     // The library's own function code 5 sends only the two standard values.
     if (request.kind === "coil" && request.value !== undefined) {
       const data = [address >> 8, address & 0xff, request.value >> 8, request.value & 0xff];
@@ -214,6 +228,7 @@ export class Connection {
     if (this.#loss !== null) return;
     this.#loss = loss;
     this.#ended.abort();
+
     // The library's `destroy` stops its timers but leaves the port open, so the port is closed separately.
     this.#client.destroy(() => {});
     if (!shouldReport) return;

@@ -95,6 +95,7 @@ export function probeBefore(
   const possible = PROBE_COUNTS.filter((count) => count <= maxRegistersPerRead)
     .map((count) => ({ ...next, count: count * each }))
     .filter(({ address, count }) => count !== next.count && address + count <= ADDRESS_SPACE);
+
   const unused = possible.filter((probe) => !isAmbiguous(open, shapeOfRequest(probe)));
   const candidates = unused.length > 0 ? unused : possible;
   return candidates.find(({ count }) => count < next.count) ?? candidates[0] ?? null;

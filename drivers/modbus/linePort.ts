@@ -127,9 +127,12 @@ export class LinePort extends EventEmitter {
     this.#hasReceived = false;
     this.#isAmbiguous = false;
     this.#echoesOfRequest = 0;
+
+    // The response is awaited before the first byte leaves, because an echo can arrive at once.
     const awaited = awaitedAnswer(this.#request);
     const isEchoDue = isSingleWriteCode(awaited.functionCode) && this.#hasEcho === true;
     this.#awaited = isEchoDue ? { ...awaited, isEchoDue } : awaited;
+
     this.#touch();
     const bytes = this.#framing.wrap(this.#request);
     this.#listener.onTraffic({ direction: "sent", bytes });
@@ -144,6 +147,7 @@ export class LinePort extends EventEmitter {
     clearTimeout(this.#burstTimer);
     this.#awaited = null;
     this.#touch();
+
     // Bytes that were kept from an earlier request must not hide that the connection has become silent.
     const strayBytes = this.#hasReceived ? this.#received : new Uint8Array();
     const evidence = { strayBytes, foreignUnitId: this.#foreignUnitId, isAmbiguous: this.#isAmbiguous };
@@ -154,11 +158,13 @@ export class LinePort extends EventEmitter {
   #receive(bytes: Uint8Array): void {
     this.#touch();
     this.#listener.onTraffic({ direction: "received", bytes });
+
     const joined = Buffer.concat([this.#received, bytes]);
     this.#hasReceived = true;
     this.#received = Uint8Array.from(
       this.#framing.isNumbered ? joined : joined.subarray(-MAX_RECEIVED_BYTES),
     );
+
     if (this.#received.length > MAX_STREAM_BYTES) this.#lose(new Error(NOT_MODBUS_TCP));
     else if (this.#awaited === null) this.#receiveUnasked();
     else this.#search(this.#awaited);
@@ -178,6 +184,8 @@ export class LinePort extends EventEmitter {
         this.#echoesOfRequest++;
         this.#listener.onEcho();
         this.#awaited = { ...awaited, isEchoDue: false };
+
+        // The response can have arrived in the same bytes as the echo.
         this.#search(this.#awaited);
         break;
       case "foreign":
@@ -186,6 +194,8 @@ export class LinePort extends EventEmitter {
         this.#search(awaited);
         break;
       case "spoiled":
+        // The bytes may be noise before a response that is still arriving. After a pause they go to the library, which
+        // fails the request without waiting for the timeout.
         this.#burstTimer = setTimeout(() => this.#handOver(this.#received), BURST_PAUSE_MS);
         break;
       case "unconfirmed":

@@ -62,6 +62,8 @@ export class OutstandingRequests {
   probeBefore(unitId: number, next: LineRequest, maxRegistersPerRead: number): LineRead | null {
     const open = this.#of(unitId);
     if (!isWrite(next)) return probeBefore(next, maxRegistersPerRead, open);
+
+    // A write must not be sent as a probe, so the probe reads the write's target.
     const back = readBackOf(next);
     return isAmbiguous(open, shapeOfRequest(back)) ? probeBefore(back, maxRegistersPerRead, open) : back;
   }

@@ -129,8 +129,11 @@ export class PortKeeper<Connection extends PortSession> {
    */
   async lend(drain: () => Promise<void>): Promise<void> {
     if (this.#isLent) throw this.unavailableError();
+
+    // The flag is set before anything is awaited, so that no new request or reopening begins meanwhile.
     this.#isLent = true;
     clearTimeout(this.#reopenTimer);
+
     await this.#renewal;
     await drain();
     await this.#disconnect();
@@ -170,18 +173,25 @@ export class PortKeeper<Connection extends PortSession> {
       this.#onLost(connection, error),
     );
     await connection.open();
+
+    // The port may have been closed or lent while it was opening.
     if (this.#isClosed || this.#isLent) return await connection.close();
     this.#connection = connection;
     this.#openedAtMs = performance.now();
+
+    // An adapter that is plugged in again can get another number, and its stable name can be looked up only while it is
+    // there.
     const { kind } = this.#address;
     if (kind !== "serial") return;
     this.#address = { kind, path: await stableName(this.#address.path, this.#options.serialLinks) };
   }
 
   #onLost(connection: Connection, error: DriverError): void {
+    // A connection that has already been replaced must not take its successor down.
     if (this.#isClosed || this.#connection !== connection) return;
     this.#connection = null;
     this.#options.onLost(error);
+
     const { reopenFirstMs, stableAfterMs } = this.#options.tuning;
     const hasLived = performance.now() - this.#openedAtMs >= stableAfterMs;
     // The delay is reset only after a stable connection. A port that fails right after each reopening is

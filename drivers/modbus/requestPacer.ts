@@ -48,6 +48,8 @@ export class RequestPacer {
     const gapMs = this.#isChange(unitId) ? tuning.unitChangeGapMs : timing.gapMs;
     const quietMs = this.#hasFailed ? tuning.quietAfterFailureMs * 2 ** Math.max(0, attempt - 2) : 0;
     const wakingMs = isJustConnected ? (timing.afterConnectMs ?? 0) : 0;
+
+    // All pauses are counted from the last activity on the bus, so the longest one satisfies the others.
     return Math.max(gapMs, quietMs, wakingMs, silentIntervalMs(settings));
   }
 
@@ -70,11 +72,13 @@ export class RequestPacer {
    */
   noteEnded(failure: DriverError | null): "alive" | "dead" {
     this.#hasFailed = failure !== null && failure.code !== "DRIVER_EXCEPTION";
+
     // A Modbus gateway that reports a silent meter has itself responded, so the connection is alive.
     const isSilent = failure?.code === "DRIVER_TIMEOUT" && failure.detail.exceptionCode === undefined;
     this.#timeoutsInARow = isSilent ? this.#timeoutsInARow + 1 : 0;
     if (!isSilent) this.#deadAfterTimeouts = this.#options.tuning.deadAfterTimeouts;
     if (this.#timeoutsInARow < this.#deadAfterTimeouts) return "alive";
+
     this.#timeoutsInARow = 0;
     this.#deadAfterTimeouts = Math.min(2 * this.#deadAfterTimeouts, MOST_TIMEOUTS);
     return "dead";

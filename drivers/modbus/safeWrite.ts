@@ -38,6 +38,7 @@ export async function writeSafely<Answer>(steps: WriteSteps<Answer>): Promise<An
       return await steps.send(attempt);
     } catch (error) {
       if (!(error instanceof DriverError && isWorthRetrying(error))) throw error;
+
       const shown = await steps.readBack().catch(() => {
         throw error;
       });

@@ -50,6 +50,7 @@ export class SerialChannel implements ByteChannel {
     await new Promise<void>((resolve, reject) =>
       this.#serial.open((error) => (error ? reject(error) : resolve())),
     );
+
     if (this.#serial.port !== undefined && "poller" in this.#serial.port) useMainThread(this.#serial.port);
     this.#listener = listener;
     this.#watch();

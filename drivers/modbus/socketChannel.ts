@@ -41,6 +41,8 @@ export class SocketChannel implements ByteChannel {
       socket.once("connect", () => settle(resolve));
       socket.once("error", (error) => settle(() => reject(error)));
     });
+
+    // Node.js emits `close` after every error, so the loss is reported once, there, with the error as its reason.
     let reason: unknown = null;
     socket.on("error", (error) => {
       reason = error;
@@ -51,6 +53,7 @@ export class SocketChannel implements ByteChannel {
     socket.on("close", () =>
       this.#lose(reason ?? new Error("the connection was closed by the remote device")),
     );
+
     this.#socket = socket;
     this.#listener = listener;
   }

@@ -46,14 +46,18 @@ function searchMessage(
 ): SearchResult {
   const message = leadingMessage(bytes, sent, isQuiet);
   if (typeof message === "string") return { kind: message };
+
   // What follows the content of a late response may be the first bytes of the awaited one.
   if (message.number !== number && message.surplus !== "none" && message.rest.length === 0)
     return { kind: "incomplete" };
+
+  // The rest of the driver handles only RTU frames, so each message gets the CRC that TCP leaves out.
   const { body, rest } = message;
   const [answeredBy, answeredCode = 0, exceptionCode = 0] = body;
   if (message.number !== number || answeredBy !== unitId)
     return { kind: "foreign", frame: withCrc(body), rest };
   if (message.surplus === "ambiguous") return { kind: "ambiguous", rest };
+
   // The transaction id shows which request was refused, whatever function code the exception names.
   const isException = (answeredCode & EXCEPTION_FLAG) !== 0;
   const answer = isException ? Uint8Array.of(unitId, functionCode | EXCEPTION_FLAG, exceptionCode) : body;

@@ -54,10 +54,14 @@ export function leadingMessage(
   isQuiet: boolean,
 ): TcpMessage | "incomplete" | "unconfirmed" | "broken" {
   if (bytes.length < HEADER_BYTES) return "incomplete";
+
+  // The protocol id of Modbus is 0 (MODBUS Messaging on TCP/IP V1.0b, section 3.1.3). An impossible length is tolerated
+  // only with a transaction id that this connection has sent.
   const number = wordAt(bytes, 0);
   const stated = wordAt(bytes, 4);
   const isPossible = stated >= LEAST_BYTES && stated <= MOST_BYTES;
   if (wordAt(bytes, 2) !== 0 || !(isPossible || sent.has(number))) return "broken";
+
   if (bytes.length < HEADER_BYTES + BARE_EXCEPTION_BYTES) return "incomplete";
   const content = bodyLength(bytes.subarray(HEADER_BYTES));
   // Only the response to a request of this connection is measured by its content.
@@ -67,9 +71,12 @@ export function leadingMessage(
     if (bytes.length < end) return "incomplete";
     return { number, body: bytes.slice(HEADER_BYTES, end), surplus: "none", rest: bytes.slice(end) };
   }
+
+  // The two lengths disagree, so neither can say where the message ends.
   const end = nextStart(bytes, sent) ?? endAtSilence(bytes, content, isQuiet);
   if (typeof end === "string") return end;
   const body = bytes.slice(HEADER_BYTES, end);
+
   // Either this message was cut off or its values only look like a header, so what follows cannot be trusted.
   if (body.length < content && !isException(body)) return "broken";
   return {

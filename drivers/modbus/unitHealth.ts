@@ -43,6 +43,7 @@ export function afterFailure(
   tuning: BackOffTuning,
 ): UnitHealth {
   if (!FAILURES.includes(code)) return health;
+
   const failures = health.failures + 1;
   const doublings = failures - tuning.restAfterFailures;
   if (doublings < 0) return { failures, restsUntilMs: 0 };

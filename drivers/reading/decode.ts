@@ -79,17 +79,25 @@ export function decodeRegister(
 ): DecodedValue {
   const terms = sumOfTerms(register, words, wordOrder);
   if (typeof terms === "string") return { kind: "absent", reason: terms };
+
+  // The factor and the ratio stay one fraction, so that a counter is divided only once.
   const scale = scaleOf(register.toUnit ?? 1);
   const times = scale[0] * ratio[0];
   const per = scale[1] * ratio[1];
+
+  // Only counters must be exact. Subtracting from 0 avoids the negative zero that a minus sign would give.
   if (quantityFacts(register.quantity).kind !== "cumulative") {
     const scaled = scaledNumber((terms.number * Number(times)) / Number(per), terms.exponent);
     return { kind: "number", value: signOf(register) === -1 ? 0 - scaled : scaled };
   }
+
+  // Division of integers rounds towards zero, which is the floor only because the sign is removed first.
   const { numerator, denominator, stepNumerator } = scaleByTen(terms.exact, terms.exponent);
   if (numerator < 0n && register.magnitude !== true) return { kind: "absent", reason: "negative" };
   const value = ((numerator < 0n ? -numerator : numerator) * times) / (denominator * per);
   if (value > MAX_CUMULATIVE) return { kind: "absent", reason: "out-of-range" };
+
+  // The resolution is rounded up, so that a sample never claims more precision than its register has.
   const step = stepNumerator * times * MILLI;
   const whole = denominator * per;
   return { kind: "cumulative", value, resolutionMilli: Number((step + whole - 1n) / whole) };
@@ -135,8 +143,11 @@ export function decodeIdentity(
   if (type !== "text") return decodeWhole({ ...place, type }, words, wordOrder)?.toString() ?? null;
   if (words.length !== placeCount(place))
     throw new DriverError("DRIVER_BAD_ANSWER", { type, words: words.length });
+
   const isPacked = place.characters !== "one-a-register";
   const codes = words.flatMap((word) => (isPacked ? [word >> 8, word & 0xff] : [word & 0xff]));
+
+  // A text that is shorter than its registers is padded with zeros or spaces.
   const end = codes.indexOf(0);
   const text = String.fromCharCode(...(end < 0 ? codes : codes.slice(0, end))).trim();
   return text !== "" && PRINTABLE.test(text) ? text : null;
@@ -162,14 +173,18 @@ function sumOfTerms(
   const expected = places.reduce((sum, place) => sum + registerCount(place.type), 0);
   if (words.length !== expected)
     throw new DriverError("DRIVER_BAD_ANSWER", { type: register.type, words: words.length });
+
   const exponent = scaleFactorAt === undefined ? 0 : scaleExponent(words.at(-1) ?? 0);
   if (exponent === null) return "scale-factor";
+
+  // One absent term makes the whole value absent, because a partial sum would look like a valid, wrong value.
   const size = registerCount(register.type);
   let sum: Terms | null = null;
   for (let index = 0; index <= plus.length + minus.length; index++) {
     const own = words.slice(index * size, (index + 1) * size);
     const exact = decodeExact(register, own, wordOrder);
     if (typeof exact === "string") return exact;
+
     const sign = index > plus.length ? -1 : 1;
     const number = toNumber(register, own, wordOrder, exact);
     sum =

@@ -88,12 +88,15 @@ function registerMeter(device: Device, definition: MeterDefinition, invert: bool
   const mounted: MountedMeter = { definition, unitId: device.unitId, invert };
   const settled = definition.registers.filter((register) => SETTLED_QUANTITIES.includes(register.quantity));
   const frequencyRegister = frequencyRegisterOf(definition, settled);
+
+  // A sample is taken at every boundary, so it reads only what settlement needs. A read-out reads everything.
   const samplePlan = planOf(
     definition,
     frequencyRegister === null ? settled : [...settled, frequencyRegister],
   );
   const fullPlan = planOf(definition, definition.registers);
   const settings = settingsWatch(device, definition);
+
   return {
     sampleDurationMs: device.durationMs(
       [...samplePlan.reads, ...samplePlan.refusable.flat()].map(({ count }) => count),
@@ -102,6 +105,8 @@ function registerMeter(device: Device, definition: MeterDefinition, invert: bool
       const maySkip = purpose === "profile" || purpose === "power";
       const answers = await readPlan(device, samplePlan, maySkip, onceWithinMs);
       if (frequencyRegister !== null) checkFrequency(mounted, frequencyRegister, answers);
+
+      // The settings are read after the counters, so that they do not move the counters' read away from the boundary.
       const wrong = await settings(answers.at(-1)?.frame.receivedAtMs ?? 0, onceWithinMs !== undefined);
       const sample = toSample(mounted, validRegisters(mounted, settled, wrong), answers);
       return { ...sample, ...evidenceOf(device, wrong) };
@@ -110,6 +115,7 @@ function registerMeter(device: Device, definition: MeterDefinition, invert: bool
       const answers = await readPlan(device, fullPlan);
       const serial = await readSerial(device, definition);
       const wrong = (await readSettings(device, definition)) ?? [];
+
       const valid = { ...definition, registers: validRegisters(mounted, definition.registers, wrong) };
       return {
         ...toReadOut({ ...mounted, definition: valid }, answers, serial),
@@ -145,9 +151,14 @@ function settingsWatch(device: Device, definition: MeterDefinition) {
   const watched = { ...definition, settings };
   let wrong: readonly MeterSetting[] = [];
   let readAtMs = Number.NEGATIVE_INFINITY;
+
   return async (nowMs: number, isAwaited: boolean): Promise<readonly MeterSetting[]> => {
     if (isAwaited && !settings.some(isVoiding)) return wrong;
+
+    // The time is the wall clock's, so a step back must also count as time that has passed.
     if (!wrong.some(isVoiding) && Math.abs(nowMs - readAtMs) < SETTINGS_EVERY_MS) return wrong;
+
+    // A meter that does not answer keeps its last verdict, so an invalid counter stays out of the samples.
     wrong = (await readSettings(device, watched)) ?? wrong;
     readAtMs = nowMs;
     return wrong;
@@ -190,17 +201,22 @@ function sunspecMeter(device: Device, definition: SunspecDefinition, invert: boo
   let found: Promise<Meter> | null = null;
   // Until the chain is walked, assume one full-length read, which is what most SunSpec meters need.
   let durationMs = device.durationMs([definition.maxRegistersPerRead]);
+
   const locate = async (): Promise<Meter> => {
     const meter = registerMeter(device, await walkAndLocate(device, definition), invert);
     durationMs = meter.sampleDurationMs;
     return meter;
   };
+
   const use = async <Result>(act: (meter: Meter) => Promise<Result>): Promise<Result> => {
+    // Callers at the same time share one walk.
     found ??= locate();
     const mine = found;
     try {
       return await act(await mine);
     } catch (error) {
+      // A timeout leaves the addresses valid. Only a failed walk or a shift discards them, and not if another caller
+      // has already begun a new walk.
       const isLocated = await mine.then(
         () => true,
         () => false,
@@ -210,6 +226,7 @@ function sunspecMeter(device: Device, definition: SunspecDefinition, invert: boo
       throw error;
     }
   };
+
   return {
     get sampleDurationMs() {
       return durationMs;
@@ -236,6 +253,7 @@ async function walkAndLocate(device: Device, definition: SunspecDefinition): Pro
       return null;
     }
   });
+
   const isCutShort = chain?.end === "refused" && !NO_SUCH_REGISTERS.includes(lastRefusal);
   return locateSunspec(isCutShort ? { ...definition, fallbackModels: [] } : definition, chain);
 }
@@ -255,6 +273,7 @@ function frequencyRegisterOf(
   );
   if (frequency === undefined) return null;
   if (definition.checksFrequency === true) return frequency;
+
   const reads = planReads(definition, [...definition.guards, ...sure]).length;
   return planReads(definition, [...definition.guards, ...sure, frequency]).length === reads
     ? frequency
@@ -283,6 +302,8 @@ function checkFrequency(
 function planOf(definition: MeterDefinition, registers: readonly MeterRegister[]): ReadPlan {
   const sure = registers.filter(({ optional }) => optional !== "refused");
   const refusable = registers.filter(({ optional }) => optional === "refused");
+
+  // An exception fails a whole read, so each register that a variant may refuse gets reads of its own.
   const reads = planReads(definition, [...definition.guards, ...definition.ratios, ...sure]);
   return {
     // A model's header is read after its values, so that it also shows a shift between two of the reads.
@@ -298,6 +319,8 @@ async function readPlan(
   onceWithinMs?: number,
 ): Promise<readonly FramedRead[]> {
   const answers = [...(await device.read(plan.reads, canWait, onceWithinMs))];
+
+  // Only this exception shows that the variant lacks the register. A busy meter must fail the sample instead.
   for (const reads of plan.refusable)
     answers.push(...(await readUnlessRefused(device, reads, ILLEGAL_DATA_ADDRESS)));
   return answers;
@@ -307,6 +330,7 @@ async function readPlan(
 async function readSerial(device: Device, definition: MeterDefinition): Promise<SerialReading> {
   const { meterSerial: place } = definition.identification;
   if (place === undefined) return { meterSerial: null, answers: [] };
+
   const answers = await readUnlessRefused(device, planReads(definition, [place]));
   const words = wordsOf(answers, place);
   const meterSerial = words === null ? null : unlessZero(decodeIdentity(place, words, definition.wordOrder));

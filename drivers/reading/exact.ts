@@ -34,10 +34,14 @@ export function exactFloat(bits: bigint, type: "f32" | "f64"): ExactValue | Floa
   const biased = (bits >> significandBits) & special;
   const fraction = bits & ((1n << significandBits) - 1n);
   if (biased === special) return fraction === 0n ? "infinite" : "not-a-number";
+
+  // A normal number has an implicit leading 1. A subnormal one has none, and shares the smallest normal exponent.
   const isNormal = biased > 0n;
   const magnitude = isNormal ? fraction + (1n << significandBits) : fraction;
   const significand = bits >> (significandBits + exponentBits) === 1n ? -magnitude : magnitude;
   const exponent = (isNormal ? biased : 1n) - (special >> 1n) - significandBits;
+
+  // The step is the weight of the significand's last bit, so it grows with the counter.
   return exponent >= 0n
     ? { numerator: significand << exponent, denominator: 1n, stepNumerator: 1n << exponent }
     : { numerator: significand, denominator: 1n << -exponent, stepNumerator: 1n };

@@ -39,6 +39,8 @@ type RegisterRange = RegisterRead & { readonly isAlone: boolean };
  */
 export function planReads(limits: ReadLimits, places: readonly IdentityPlace[]): readonly RegisterRead[] {
   const ranges = places.flatMap(rangesOf);
+
+  // The two tables have different function codes, so no read can span both.
   return (["input", "holding"] as const).flatMap((table) => {
     const ofTable = ranges.filter((range) => range.table === table);
     const merged = mergeReads(
@@ -62,10 +64,13 @@ export function wordsOf(answers: readonly AnsweredRead[], place: IdentityPlace):
   const words: number[] = [];
   const ranges = rangesOf(place);
   const terms: readonly IdentityPlace[] = isMeterRegister(place) ? termsOf(place) : [place];
+
+  // A term is taken from a response that holds its whole range, so a value and its scale factor date from one moment.
   for (const term of terms) {
     const range = ranges.find((candidate) => contains(candidate, { ...term, count: placeCount(term) }));
     const answer = answers.find(({ read }) => range !== undefined && holds(read, range));
     if (answer === undefined) return null;
+
     const start = term.address - answer.read.address;
     words.push(...answer.words.slice(start, start + placeCount(term)));
   }
@@ -76,8 +81,11 @@ function rangesOf(place: IdentityPlace): readonly RegisterRange[] {
   const isAlone = place.readAlone === true;
   const { table } = place;
   const terms: readonly (IdentityPlace | RegisterPlace)[] = isMeterRegister(place) ? termsOf(place) : [place];
+
   if (!isMeterRegister(place) || !isReadAtOnce(place))
     return terms.map((term) => ({ table, address: term.address, count: placeCount(term), isAlone }));
+
+  // The parts could change between two reads, so the range spans them all, with any registers in between.
   const address = Math.min(...terms.map((term) => term.address));
   const end = Math.max(...terms.map((term) => term.address + placeCount(term)));
   return [{ table, address, count: end - address, isAlone }];

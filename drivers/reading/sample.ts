@@ -45,23 +45,31 @@ export function toSample(
   answers: readonly FramedRead[],
 ): MeterSample {
   checkGuards(mounted, answers);
+
   const energies = new Map<Quantity, CumulativeValue>();
   let activePower: number | null = null;
   let takenAtMs: UnixMs | null = null;
   for (const register of registers) {
     const decoded = decodeFrom(mounted, register, answers);
     if (decoded === null) continue;
+
     const quantity = quantityOf(mounted, register);
     if (decoded.kind === "number") activePower = signed(mounted, quantity, decoded.value);
     if (quantityFacts(quantity).kind !== "cumulative") continue;
+
     if (isLacking(register, decoded)) continue;
     // A meter that has the register but no value in it has failed. Returning null would mean that it has no
     // such register.
     if (decoded.kind !== "cumulative") throw badValue(mounted, quantity, decoded);
+
+    // The sample is dated by its counters, and not by a later response that holds only the power.
     energies.set(quantity, decoded);
     takenAtMs = latest(takenAtMs, receivedAtMs(register, answers));
   }
+
+  // This needs all counters, because one counter at zero is normal.
   checkStarted(mounted, [...energies.values()]);
+
   return {
     takenAtMs: takenAtMs ?? lastOf(answers),
     activeEnergyImport: energyOf(energies, "activeEnergyImport"),
@@ -86,6 +94,8 @@ export function toReadOut(
   checkGuards(mounted, answers);
   const counters = countersOf(mounted, answers);
   checkStarted(mounted, counters);
+
+  // Unlike a sample, a read-out does not fail with a counter, so that the installer sees what the meter does show.
   const all = [...answers, ...serialAnswers];
   return {
     takenAtMs: lastOf(all),
@@ -125,6 +135,7 @@ function quantityValue(
 ): readonly QuantityValue[] {
   const decoded = decodeFrom(mounted, register, answers);
   if (decoded === null || decoded.kind === "absent") return [];
+
   const quantity = quantityOf(mounted, register);
   const { unit, obis } = quantityFacts(quantity);
   const value =
@@ -141,9 +152,13 @@ function decodeFrom(
   const words = wordsOf(answers, register);
   if (words === null && register.optional === "refused") return null;
   if (words === null) throw new DriverError("DRIVER_BAD_ANSWER", { address: register.address });
+
   const ratio = ratioOf(definition, register.quantity, answers);
   const decoded = decodeRegister(register, words, definition.wordOrder, ratio);
   if (decoded.kind !== "cumulative") return decoded;
+
+  // A meter can count in coarser steps than its number format has, and a transformer ratio multiplies them. See
+  // docs/contributing/drivers.md, "Precision".
   const stepMilli = Math.ceil(((definition.stepWh ?? 0) * 1000 * Number(ratio[0])) / Number(ratio[1]));
   return { ...decoded, resolutionMilli: Math.max(decoded.resolutionMilli, stepMilli) };
 }

@@ -33,10 +33,12 @@ export async function wrongSettings(
     const words = await read(planned);
     if (words !== null) answers.push({ read: planned, words });
   }
+
   return definition.settings.filter((setting) => {
     const words = wordsOf(answers, setting);
     const value = words === null ? null : decodeNumber(setting, words, definition.wordOrder);
     if (value === null) return false;
+
     const isListed = setting.values.includes(setting.mask === undefined ? value : value & setting.mask);
     return isListed === (setting.wrongIf === "one-of");
   });
@@ -60,6 +62,8 @@ export function ratioOf(
     times *= decodeWhole(ratio, wordsOf(answers, ratio) ?? [], definition.wordOrder) ?? 0n;
     per *= BigInt(ratio.per);
   }
+
+  // A ratio of 0 would turn every counter into 0, which looks like a valid reading.
   if (times > 0n) return [times, per];
   const hint = "the meter's CT or VT ratio is 0: set it on the meter, or use the definition without a ratio";
   throw new DriverError("DRIVER_BAD_VALUE", { meter: definition.id, quantity, why: "ratio", hint });

@@ -94,14 +94,18 @@ export async function walkSunspec(read: ReadRegisters): Promise<SunspecChain | n
 async function walkFrom(read: ReadRegisters, base: number): Promise<SunspecChain | null> {
   const devices: { address: number; common: SunspecCommon; models: SunspecModelPlace[] }[] = [];
   const chain = (end: SunspecEnd) => (devices.length === 0 ? null : { base, devices, end });
+
   let address = base + MARKER.length;
   for (let count = 0; count < MAX_SUNSPEC_MODELS; count++) {
     if (address + HEAD_REGISTERS > ADDRESS_SPACE) return chain("bad-length");
     const head = await read(holding(address, HEAD_REGISTERS));
     if (head === null) return chain("refused");
+
+    // Only a model's length leads to the next model, so nothing behind an impossible length can be trusted.
     const [id = 0, length = 0] = head;
     if (END_IDS.includes(id)) return chain(id === 0 ? "zero" : "end-marker");
     if (length === 0 || address + HEAD_REGISTERS + length > ADDRESS_SPACE) return chain("bad-length");
+
     if (id === COMMON_MODEL) {
       if (!COMMON_LENGTHS.includes(length)) return chain("bad-length");
       devices.push({ address, common: await readCommon(read, address), models: [] });
@@ -111,6 +115,7 @@ async function walkFrom(read: ReadRegisters, base: number): Promise<SunspecChain
       if (device === undefined) return null;
       device.models.push({ id, address, length });
     }
+
     address += HEAD_REGISTERS + length;
   }
   return chain("too-long");

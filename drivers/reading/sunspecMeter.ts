@@ -46,8 +46,11 @@ export function locateSunspec(definition: SunspecDefinition, chain: SunspecChain
       found: chain === null ? null : modelsFound(chain),
       ...(chain === null ? {} : { hint: otherModelsHint(chain) }),
     });
+
+  // Extra models are taken only from the main model's device, so that one sample never mixes two devices.
   const { device, main } = found;
   const located = [main, ...definition.extraModels.flatMap((model) => placedIn(model, device) ?? [])];
+
   const { kind: _, makerInChain, occurrence, models, fallbackModels, extraModels, ...kind } = definition;
   const { name, serial, tcp, ...rest } = kind;
   const input: MeterDefinitionInput = {
@@ -64,6 +67,8 @@ export function locateSunspec(definition: SunspecDefinition, chain: SunspecChain
     },
     registers: located.flatMap((entry) => registersOf(definition, entry)),
   };
+
+  // The result is checked by the same rules as a shipped definition.
   return { ...defineMeter(input), name, guards: located.flatMap(guardsOf) };
 }
 
@@ -86,6 +91,7 @@ export function devicesOf(
     ...known.filter(({ makerInChain }) => makerInChain !== null),
     ...known.filter(({ makerInChain }) => makerInChain === null),
   ];
+
   return (chain?.devices ?? []).flatMap((device) => {
     const definition = preferred.find((candidate) => matchIn(candidate, chain)?.device === device);
     if (definition === undefined) return [];
@@ -103,6 +109,9 @@ function matchIn(
   // Meters connected to an inverter report their own manufacturer, so the chain is matched by its first device.
   const owner = devices[0]?.common.maker?.toLowerCase() ?? "";
   if (!owner.startsWith(makerInChain?.toLowerCase() ?? "")) return null;
+
+  // Fallback models count only if no device has a usual one, so that adding one never changes which counter an
+  // installed gateway reads. See docs/reference/modbus.md, "SunSpec inverters".
   const [usual = [], fallback = []] = [models, fallbackModels].map((wanted) =>
     devices.flatMap((device) => {
       const [main] = wanted.flatMap((model) => placedIn(model, device) ?? []);
