@@ -131,6 +131,8 @@ function registerFaults(definition: ParsedDefinition, { path, place }: Placed<Me
   const { kind } = quantityFacts(place.quantity);
   const isFloat = place.type.startsWith("f");
   const faults: DefinitionFault[] = [];
+
+  // Counters are scaled with a fraction of integers, which `scaleOf` can build only from such a factor.
   if (!isExactFactor(place.toUnit ?? 1))
     faults.push(
       fault(
@@ -139,10 +141,13 @@ function registerFaults(definition: ParsedDefinition, { path, place }: Placed<Me
         "use a number such as 1000, 10, 0.1 or 0.001",
       ),
     );
+
+  // Only a directed quantity has a sign to reverse, and a counter must never fall.
   if (place.positiveIs === "export" && kind !== "directed")
     faults.push(fault([...path, "positiveIs"], `does not apply to ${place.quantity}`, "remove it"));
   if (place.minus !== undefined && kind === "cumulative")
     faults.push(fault([...path, "minus"], "would allow a counter to decrease", "remove it"));
+
   if (isFloat && place.absent !== undefined)
     faults.push(
       fault(
@@ -153,6 +158,8 @@ function registerFaults(definition: ParsedDefinition, { path, place }: Placed<Me
     );
   if (isFloat && place.scaleFactorAt !== undefined)
     faults.push(fault([...path, "scaleFactorAt"], "applies only to integers", "remove it"));
+
+  // `termsOf` returns only the two words of such a value, so it cannot have further terms.
   const isPlain = placeCount(place) === 2 && (place.plus ?? place.minus ?? place.scaleFactorAt) === undefined;
   if (place.secondWordAt !== undefined && !isPlain)
     faults.push(
@@ -162,8 +169,10 @@ function registerFaults(definition: ParsedDefinition, { path, place }: Placed<Me
         "remove it",
       ),
     );
+
   if (place.magnitude === true && kind !== "cumulative")
     faults.push(fault([...path, "magnitude"], "applies only to counters", "remove it"));
+
   return [
     ...faults,
     ...rangesOf(place).flatMap(({ start, end }) => reachFaults(definition, path, start, end - start)),

@@ -77,16 +77,22 @@ const MAX_OCCURRENCE = 8;
 export function defineSunspec(definition: SunspecDefinition): SunspecDefinition {
   const { id, models, fallbackModels = [], extraModels, occurrence } = definition;
   const refuse = (what: string) => new DriverError("DRIVER_DEFINITION", { meter: id, what });
+
   if (!/^[a-z0-9]+(-[a-z0-9]+)*$/.test(id)) throw refuse("id");
   if (models.length === 0) throw refuse("no models");
   if (!Number.isInteger(occurrence) || occurrence < 1 || occurrence > MAX_OCCURRENCE)
     throw refuse("occurrence");
+
+  // Each model is checked alone, because alternative models list the same quantities.
   for (const model of [...models, ...fallbackModels, ...extraModels]) {
     const seen = new Set<string>();
     for (const { quantity, offset, type, scaleFactor } of model.points) {
       if (!isQuantity(quantity)) throw new DriverError("DRIVER_UNKNOWN_QUANTITY", { meter: id, quantity });
       if (seen.has(quantity)) throw refuse(`${quantity} is listed twice in model ${model.id}`);
       seen.add(quantity);
+
+      // Offsets count from the model's id register. A point outside the body would be read from the header or from the
+      // next model.
       const end = HEAD_REGISTERS + (model.longest ?? model.length);
       if (!isWithin(offset, end - pointLength(type)))
         throw refuse(`invalid offset of ${quantity} in model ${model.id}`);
@@ -94,6 +100,7 @@ export function defineSunspec(definition: SunspecDefinition): SunspecDefinition 
         throw refuse(`invalid scale factor of ${quantity} in model ${model.id}`);
     }
   }
+
   return definition;
 }
 

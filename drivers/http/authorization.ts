@@ -54,16 +54,26 @@ export class Authorization {
    * @throws DriverError `DRIVER_LOGIN`, and the errors of {@link request}
    */
   async request(endpoint: Endpoint, path: string, how: HttpLogin | null): Promise<HttpResponse> {
+    // Whoever receives a token can use it, so it goes only to the stored certificate. A Digest proof does not contain
+    // the password, and can be sent at once if the device has already given a nonce.
     const secret = this.#login?.secret ?? null;
     const isPinned = endpoint.url.protocol === "https:" && endpoint.pinned !== null;
     const token = how?.scheme === "bearer" && isPinned && secret !== null ? `Bearer ${secret}` : undefined;
     const known = how?.scheme === "digest" ? this.#digestFor(path) : token;
     const first = await request(endpoint, path, known);
     if (first.status !== UNAUTHORIZED) return first;
+
+    // The address may now belong to another device, which must not get this meter's password.
     if (how === null || how.refusal?.test(first.body) === false)
       throw otherDevice("the device asks for a login that this kind of meter does not have");
+
+    // A token that was refused would only be refused again.
     if (secret === null || token !== undefined) throw this.#refused(how);
+
+    // Over HTTP, a password may be sent but no token. Over HTTPS, nothing is sent until the certificate is stored.
     if (first.certificate === null ? how.scheme === "bearer" : !isPinned) throw unprotected(first);
+
+    // The challenge is answered once, so a second refusal means that the password is wrong.
     const second = await request(endpoint, path, this.#replyTo(first, path, how));
     if (second.status === UNAUTHORIZED) throw this.#refused(how);
     return second;

@@ -28,6 +28,8 @@ export function isRecognised({ recognisedBy }: HttpDefinition, documents: Docume
 }
 
 function parsed({ status, body }: HttpResponse, { path, format }: HttpDocument, definition: HttpDefinition) {
+  // A device whose API is off, or that is busy, may still be the right one. These statuses therefore get their own
+  // remedies, before any other status counts as another kind of device.
   if (status === 403 && definition.whenDisabled !== undefined)
     throw failure("DRIVER_LOGIN", definition.whenDisabled, "api-disabled");
   if (status >= 300 && status < 400)
@@ -42,9 +44,12 @@ function parsed({ status, body }: HttpResponse, { path, format }: HttpDocument, 
       `the device is busy or faulty, and responds with status ${status}: poll it less from other programs, or restart it`,
     );
   if (status !== 200) throw otherDevice(`the device responds to ${path} with status ${status}`);
+
   if (format === "xml") return elementsOf(body);
   const value = jsonOf(body);
   if (typeof value === "object" && value !== null) return value;
+
+  // Another device at this address can answer with status 200 too, so the message says what it has sent.
   const what = value === null ? "null" : /^\s*</.test(body) ? "a web page" : "text that is not a JSON object";
   throw otherDevice(`the device responds with ${what} in place of its data`);
 }

@@ -18,16 +18,24 @@ export function textOf(value: unknown): string {
 }
 
 function follow(value: unknown, [step, ...rest]: readonly string[]): unknown {
+  // A JSON null says that the device has no value, so it is treated like a missing member.
   if (step === undefined) return value ?? undefined;
   if (step === "*") return Array.isArray(value) ? sumOf(value) : value;
   if (typeof value !== "object" || value === null) return undefined;
+
+  // Only the document's own members count, so that a step such as `constructor` finds nothing.
   const [, key, wanted] = /^\[(\w+)=(.*)\]$/.exec(step) ?? [];
   if (key === undefined && step !== "?")
     return Object.hasOwn(value, step) ? follow((value as Documents)[step], rest) : undefined;
+
+  // `[key=text]` and `?` both search the members. A variable without a value gives empty text, which would otherwise
+  // match every member that lacks the key.
   const found = Object.values(value)
     .filter((entry) => key === undefined || (wanted !== "" && textOf(follow(entry, [key])) === wanted))
     .map((entry) => follow(entry, rest))
     .filter((one) => one !== undefined);
+
+  // Choosing among several could settle another meter's counter.
   return found.length === 1 ? found[0] : undefined;
 }
 

@@ -71,17 +71,27 @@ export function measurementOf({ codes, value, ...record }: DataRecord): Measurem
 function extensionsOf([code, ...rest]: readonly number[]): Extensions {
   const none = { direction: null, phase: null, makerCodes: null, isModified: false, exponent: 0, error: 0 };
   if (code === undefined) return none;
+
+  // These two codes change the meaning of what follows, so they are handled before the rest is interpreted. All later
+  // codes are the manufacturer's, or the next code is from the second table (EN 13757-3).
   if (code === VIFE.manufacturer) return { ...none, makerCodes: rest };
   if (code === VIFE.secondTable) {
     const [phase = 0, ...others] = rest;
     return { ...extensionsOf(others), ...(phase >= 1 && phase <= 3 ? { phase } : { isModified: true }) };
   }
+
+  // The code 0 means "no error", and must not hide an error that follows it.
   const later = extensionsOf(rest);
   if (code <= VIFE.lastError) return { ...later, error: code || later.error };
+
+  // A record with two directions is neither import nor export.
   if (code === VIFE.forward || code === VIFE.backward) {
     const direction = code === VIFE.forward ? "import" : "export";
     return { ...later, direction, isModified: later.isModified || later.direction !== null };
   }
+
+  // Correction factors multiply, so their exponents add up. Any other code may change what the value means, and marks
+  // the record as one that is not used.
   if (code >= VIFE.firstFactor && code <= VIFE.lastFactor)
     return { ...later, exponent: later.exponent + code - VIFE.factorOne };
   return code === VIFE.thousand ? { ...later, exponent: later.exponent + 3 } : { ...later, isModified: true };

@@ -49,18 +49,26 @@ export function meterValuesOf(
   responses: readonly MbusResponse[],
   tariffRule: TariffRule | null,
 ): MeterValues | Refusal {
+  // One refused response discards all, because the missing telegram could hold the total or another tariff.
   const refusal = responses.map(refusalOf).find((one) => one !== null);
   const telegrams = responses.filter((one) => one.kind === "data");
   const [first] = telegrams;
   if (refusal !== undefined || first === undefined)
     return refusal ?? refused("unread", "there is no telegram");
+
+  // A counter of one phase is no total. Manufacturers mark export in their own ways, and their rules see all counters,
+  // because one record's meaning can depend on the others.
   const maker = makerOf(first.identity);
   const present = presentValues(telegrams);
   const energies = present.filter(({ unit, phase }) => unit === "Wh" && phase === null);
   const kinds = energies.map((energy) => maker.kindOf(energy, energies));
   const of = (direction: Direction) => energies.filter((_, at) => kinds[at] === direction);
+
+  // The installer has read the meter's label, so that choice takes precedence over the manufacturer's rule.
   const rule = tariffRule ?? (maker.addsTariffs?.(telegrams) ? "sum" : null);
   const [imported, exported] = countersOf(of("import"), of("export"), rule);
+
+  // A direction that is refused fails the whole meter. Leaving it out would say that the meter has no such counter.
   const quantities = new Map<Quantity, MeterValue>();
   for (const [quantity, counter] of [
     ["activeEnergyImport", imported],
@@ -69,6 +77,8 @@ export function meterValuesOf(
     if (counter !== null && "kind" in counter) return counter;
     if (counter !== null) quantities.set(quantity, counter);
   }
+
+  // Unknown records refuse the meter only if it has no known counter. Otherwise the caller is told of them.
   const hasUnknownEnergy = kinds.includes("unknown");
   if (quantities.size > 0)
     return {

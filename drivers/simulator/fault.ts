@@ -50,11 +50,14 @@ export function applyFault(frame: Uint8Array, fault: Fault): readonly Burst[] {
   switch (fault.kind) {
     case "none":
     case "late":
+      // The delay of a late response is not part of its bursts. `delayOf` returns it.
       return atOnce(frame);
     case "silent":
     case "unheard":
       return [];
     case "spoiled":
+      // In the response to a read, this is the first data byte. The header stays right, so only the CRC shows the
+      // damage.
       return atOnce(frame.map((byte, index) => (index === 3 ? byte ^ 0x10 : byte)));
     case "bad-crc":
       return atOnce(frame.map((byte, index) => (index >= frame.length - 2 ? byte ^ 0xff : byte)));
@@ -67,6 +70,7 @@ export function applyFault(frame: Uint8Array, fault: Fault): readonly Burst[] {
     case "byte-by-byte":
       return [...frame].map((byte) => ({ afterMs: fault.pauseMs, bytes: Uint8Array.of(byte) }));
     case "wrong-unit":
+      // The CRC is computed again, so that the client sees a valid frame of another unit and not a damaged one.
       return atOnce(withCrc(Uint8Array.from([fault.unitId, ...frame.subarray(1, -2)])));
     case "exception":
       return atOnce(withCrc(Uint8Array.from([unitId, functionCode | EXCEPTION_FLAG, fault.code])));

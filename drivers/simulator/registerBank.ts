@@ -50,12 +50,20 @@ export function answerRead(
   chain?: FixedChain,
 ): BankAnswer {
   const { maxRegistersPerRead, readsInPairs } = definition;
+
+  // A server checks the count, with exception 3, before the address, with exception 2 (Modbus Application Protocol
+  // V1.1b3, sections 6.3 and 6.4).
   if (read.count < 1 || read.count > maxRegistersPerRead) return { kind: "exception", code: 3 };
   if (readsInPairs && (read.address % 2 !== 0 || read.count % 2 !== 0)) return { kind: "exception", code: 3 };
+
+  // A register that is read alone can share its address with a value, so only its exact read returns it.
   const own = identityAnswer(definition, meterSerial, read);
   if (own !== null) return { kind: "registers", words: own };
+
   const exists = chain === undefined ? isWithinOneRegion(definition, read) : isWithinChain(chain, read);
   if (!exists) return { kind: "exception", code: 2 };
+
+  // Later writes replace earlier ones, so the chain comes first and the values go on top of it.
   const words = new Array<number>(read.count).fill(0);
   if (chain !== undefined) place(words, read, "holding", chain);
   for (const value of correctSettings(definition)) place(words, read, value.table, value);

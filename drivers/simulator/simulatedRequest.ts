@@ -76,6 +76,7 @@ function parse(frame: Uint8Array): SimulatedRequest | null {
   const [unitId = 0, functionCode = 0, addressHigh = 0, addressLow = 0, high = 0, low = 0] = frame;
   const address = (addressHigh << 8) | addressLow;
   const value = (high << 8) | low;
+
   switch (functionCode) {
     case 1:
       return { unitId, functionCode, read: { table: "coil", address, count: value } };
@@ -87,6 +88,7 @@ function parse(frame: Uint8Array): SimulatedRequest | null {
         read: { table: functionCode === 4 ? "input" : "holding", address, count: value },
       };
     case 5:
+      // The standard knows only 0 and 0xFF00. Any other value is kept, because some relay boards take it as a timer.
       return writing({
         kind: "coil",
         address,
@@ -96,10 +98,13 @@ function parse(frame: Uint8Array): SimulatedRequest | null {
     case 6:
       return writing({ kind: "registers", address, words: [value] });
     case WRITE_MULTIPLE:
+      // `lengthAt` gives a write this length if its counts are implausible, so these bytes are no request.
       return frame.length === REQUEST_BYTES
         ? null
         : writing({ kind: "registers", address, words: wordsOf(frame.subarray(HEAD_BYTES, -2)) });
     default:
+      // Function 2 has the usual length, so it is a request, although no simulated device supports it. The length of
+      // any other function is not known here.
       return functionCode >= 1 && functionCode <= MAX_FUNCTION_CODE
         ? { unitId, functionCode, read: null }
         : null;

@@ -73,12 +73,19 @@ export function readOutOf(
   format?: TelegramFormat,
 ): TelegramReadOut {
   const { quantities, meterSerial, atMs: takenAtMs, counterPeriodMs, isUnscaled, isKeyUnused } = telegram;
+
+  // Reversing a meter swaps its two counters, but negates a quantity that has a sign.
   const values = [...quantities].map(([named, { value }]) => {
     const quantity = invert ? reversedQuantity(named) : named;
     const { unit, obis, kind } = quantityFacts(quantity);
     return { quantity, value: invert && kind === "directed" ? 0 - value : value, unit, obis };
   });
+
+  // The coarser counter limits what a reading can show.
   const resolutionMilliWh = Math.max(...COUNTERS.map((counter) => quantities.get(counter)?.stepMilli ?? 0));
+
+  // A meter that sends its counters periodically omits them from most telegrams, so a missing export counter proves
+  // nothing there.
   const noExport = format?.startsWith("linky") ? LINKY_NO_EXPORT : NO_EXPORT;
   const notes = [
     ...(resolutionMilliWh >= MILLI_WH_PER_KWH ? [WHOLE_KWH] : []),
@@ -87,6 +94,7 @@ export function readOutOf(
     ...(isUnscaled ? [UNSCALED] : []),
     ...(isKeyUnused ? [KEY_UNUSED] : []),
   ];
+
   const period = counterPeriodMs === undefined ? {} : { counterPeriodMs };
   return { takenAtMs, values, meterSerial, resolutionMilliWh, notes, ...period, frames: framesOf(telegram) };
 }

@@ -78,16 +78,26 @@ export function readText(text: string, isChecked: boolean): FoundTelegram["conte
   const texts = new Map<string, string>();
   const values = new Map<string, ObisValue>();
   const isEhz = EHZ.identification.test(text);
+
+  // Last month's values are removed first, because they would look like a second copy of each counter.
   for (const line of text.replace(LAST_MONTH, "").replaceAll(STX, "").split(BETWEEN_VALUES)) {
     const [, groups, tariff = "", written = ""] = DATA_LINE.exec(line) ?? [];
     if (groups === undefined) continue;
+
+    // A total has several spellings, which must all become one code before a repetition can be noticed.
     const code = `${groups}.${TOTAL.test(groups) && ["", "255"].includes(tariff) ? 0 : tariff}`;
     const isSettled = SETTLED_CODE.test(code);
     const value = numberOf(isSettled && isEhz && EHZ.counter.test(written) ? `${written}*kWh` : written);
+
+    // A counter that is unreadable or appears twice rejects the telegram, because it would be settled. Any other
+    // unreadable value stays as text, which may be the serial number.
     if (isSettled && (value === null || texts.has(code))) return "malformed";
     texts.set(code, written);
     if (value !== null) values.set(code, value);
   }
+
+  // These telegrams are intact but unusable, and each cause has its own remedy. An electricity meter also passes on the
+  // values of gas and water, so those count only without a counter.
   const counters = [...values].filter(([code]) => SETTLED_CODE.test(code));
   if (counters.length === 0 && LOAD_PROFILE.test(text)) return "load-profile";
   if (counters.length === 0 && OTHER_MEDIUM.test(text)) return "other-medium";

@@ -42,19 +42,27 @@ function assemble(bytes: Buffer, first: LinkFrame): FramedMessage | BegunTelegra
   const ended = (end: number, apdu: Buffer | null = null) => ({ link, start, end, apdu });
   const blocks: Buffer[] = [];
   let segments: Buffer[] = [];
+
+  // A result with only `start` asks for more bytes. One without an APDU lets the caller discard a damaged message.
   for (let frame = first, count = 1; ; count++) {
     if (frame.end > bytes.length) return { start };
     if (frame.payload === null) return ended(endOfDamaged(bytes, frame));
+
+    // Only the first segment has the LLC header. The same bytes at the start of a later one are data.
     segments.push(segments.length === 0 ? withoutLlcHeader(frame.payload) : frame.payload);
     if (frame.isLastSegment) {
       const apdu = Buffer.concat(segments);
       if (blocks.length === 0 && apdu[0] !== BLOCK.tag) return ended(frame.end, apdu);
+
+      // The joined segments are one block. A gap in the numbers means that a block is lost, and the rest is useless.
       const block = blockOf(apdu);
       if (block?.number !== blocks.length + 1) return ended(frame.end);
       blocks.push(block.data);
       if (block.isLast) return ended(frame.end, Buffer.concat(blocks));
       segments = [];
     }
+
+    // The message ends before a frame that does not continue it, so that this frame can begin the next message.
     const next = adjoiningFrame(bytes, frame.end);
     if (next === "awaited") return { start };
     if (next === null || count === MAX_FRAMES || !continues(next, link, segments.length))

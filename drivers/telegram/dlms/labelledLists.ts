@@ -53,17 +53,26 @@ export function readLabelledList(
   items: readonly Data[],
   maker: string,
 ): PushedList | "unknown-scale" | "malformed" | null {
+  // A table of contents also holds OBIS codes, which the inline reading would pair with the wrong values, so it is
+  // tried first.
   const indexed = indexedEntries(items);
   const entries = indexed ?? inlineEntries(items.flatMap(flattened));
   const named = (codes: readonly string[]) =>
     codes.flatMap((code) => entries.find(({ obis }) => obis === code)?.data ?? []);
+
+  // The family decides the scale of a value without a scaler: 10 Wh for Kamstrup, and 1 Wh for the others named here.
   const listId = textOf(named(LIST_IDS)[0] ?? items[0]);
   if (listId === KAMSTRUP.listId && SWEDISH_KAMSTRUP.test(textOf(named([KAMSTRUP.typeCode])[0])))
     return "unknown-scale";
   const isInWh = indexed !== null || maker === "LGZ" || listId === "KFM_001";
   const read = valuesOf(entries, listId === KAMSTRUP.listId ? 1 : isInWh ? 0 : null);
   if (typeof read === "string") return read;
+
+  // Without a table of contents or a labelled value, this is an unknown list and not a meter without counters.
   if (indexed === null && read.values.size === 0) return null;
+
+  // Norwegian meters send their counters only every hour. The lists in between, of which the shortest has only the
+  // power, say so, because they would otherwise look like those of a meter without counters.
   const serials = [...named(SERIALS), ...trailingNumber(items, entries)].map(serialOf);
   const isBrief = items.length === 1 && read.values.has("1.7.0");
   const isHourly = isBrief || (NORWEGIAN_LIST.test(listId) && !read.values.has("1.8.0"));
@@ -89,11 +98,15 @@ function valuesOf(
   for (const { obis, data, scale } of entries) {
     const code = OWN_VALUE.exec(obis)?.[1];
     if (code === undefined) continue;
+
+    // A doubtful counter rejects the whole list, because it would be settled. Any other doubtful value is only left
+    // out.
     const isSettled = SETTLED_CODE.test(code);
     if (isSettled && (data.kind !== "integer" || data.value < 0n || values.has(code))) return "malformed";
     const used = scale ?? assumedScale(code, energyExponent);
     if (isSettled && used?.unit !== "wh") return "unknown-scale";
     if (data.kind !== "integer" || used === null || used.unit === "") continue;
+
     values.set(code, obisValue(data.value, used.exponent, used.unit));
     isUnscaled ||= scale === null;
   }
@@ -120,11 +133,17 @@ function indexedEntries(items: readonly Data[]): readonly Entry[] | null {
       data: items[at],
     };
   });
+
+  // The table is an attribute of the class "Push setup" and names itself first, which tells it from any other nested
+  // list.
   if (rows[0]?.classId !== CLASS.pushSetup) return null;
+
+  // A scaler that is present but unsupported gets the unit "", so that no assumed scale takes its place.
   const scaleRows = rows.filter(({ attribute }) => attribute === ATTRIBUTE.scalerAndUnit);
   const scales = new Map(
     scaleRows.map(({ obis, data }) => [obis, scaleOf(data) ?? { exponent: 0, unit: "" }]),
   );
+
   return rows.flatMap(({ classId, obis, attribute, data }) => {
     const hasValue =
       classId === CLASS.data || classId === CLASS.register || classId === CLASS.extendedRegister;
