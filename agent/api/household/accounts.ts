@@ -47,7 +47,7 @@ export const communityTradesView = z.object({
   amounts: z
     .array(microCoinsText)
     .describe(
-      "For each period, how much energy and fees changed the balance while the street was a registered or unregistered community. A time whose policies are pruned counts as 0.",
+      "For each period, how much energy and fees changed the balance while the street was a registered or unregistered community. A time counts as 0 once the treasurer has taken it out of the ledger, or if its policies are pruned.",
     ),
   isComplete,
 });

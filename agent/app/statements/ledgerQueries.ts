@@ -21,7 +21,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { HouseholdSums } from "../../history/totals/householdTotals.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import { AppError } from "../failures/appError.ts";
-import { communityPeriods } from "../prices/sharingPeriods.ts";
+import { type PostingSearch, unpostedCommunityTimes } from "./communityTimes.ts";
 import { type LedgerApi, type LedgerHead, OwnLedger } from "./ownLedger.ts";
 import { ownLines, ownProof } from "./ownLines.ts";
 import { OwnTotals } from "./ownTotals.ts";
@@ -69,6 +69,7 @@ export class LedgerQueries {
   #sums = new LruCache<string, Tally<HouseholdSums>>(MAX_SUMS);
   #streetTrades = new LruCache<string, Tally<StreetTrades>>(MAX_STREET_TRADES);
   #balances: Balances = { from: 0, wh: [] };
+  #postings: PostingSearch = { upTo: null, postedAt: 0 };
 
   constructor(modules: LedgerQueriesModules) {
     this.#modules = modules;
@@ -90,7 +91,7 @@ export class LedgerQueries {
 
   communityTrades(boundaries: readonly number[]): Promise<CommunityTradesView> {
     return this.#inTurn(async (ledger, atMs) => {
-      const times = await communityPeriods(await ledger.states());
+      const times = await unpostedCommunityTimes(await ledger.states(), ledger.keys, this.#postings);
       const totals = new OwnTotals(this.#modules.totals, ledger);
       const amounts: string[] = [];
       let isComplete = true;
@@ -175,6 +176,7 @@ export class LedgerQueries {
       this.#streetTrades = new LruCache(MAX_STREET_TRADES);
       this.#sums = new LruCache(MAX_SUMS);
       this.#balances = { from: 0, wh: [] };
+      this.#postings = { upTo: null, postedAt: 0 };
     }
     await this.#ledger.follow(head);
     return this.#ledger;

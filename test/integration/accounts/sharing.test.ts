@@ -11,7 +11,7 @@ import { intervalIndex } from "../../../agent/core/units.ts";
 import { TotalsFiles } from "../../../agent/history/totals/totalsFiles.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
 import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
-import { HOUR_MS, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
+import { type BilledStreet, HOUR_MS, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
 import { dated, euros, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { agentClient } from "../../support/commands/agentClient.ts";
@@ -84,7 +84,7 @@ test("each day is billed, warned of or refused by the answer that it had", () =>
 
 test("the first bills after a community open without its charges, and the ledger follows them", () =>
   withTreasurer(
-    async ({ bills, pay, owed }) => {
+    async ({ bills, pay, owed, ok, billed, directory }) => {
       const issued = await bills(`--all --from ${day(5)} --to ${day(6)}`);
       const starts = (account: string) =>
         issued.flatMap((bill) => (bill.account === account ? bill.figures.fromMs / HOUR_MS : []));
@@ -100,8 +100,16 @@ test("the first bills after a community open without its charges, and the ledger
       assert.equal([earlier.length, BigInt(earlier[2]?.figures.dueMicroCoins ?? 0)], [3, charged]);
 
       const { figures, terms } = earlier[2]!;
+      const listed = async () => /^ *0002 .*/m.exec(await ok("street households"))?.[0] ?? "";
+      const leftOut = async () => (await communityTrades(billed, directory, [0, hourAt(day(7))]))[0];
+      assert.match(await listed(), ` ${euros(figures.dueCents)}`);
+      assert.is(await leftOut(), earlier[2]?.offLedgerMicroCoins);
+
+      // The payment takes the community's time out of the ledger, so it must not be left out a second time.
       await pay(dated(day(6), entryOf(euros(figures.dueCents), transactionOf(terms?.reference ?? ""))));
       assert.is(owed()[0], 0);
+      assert.not.match(await listed(), /\d\.\d\d/);
+      assert.is(await leftOut(), "0");
     },
     { ...PLAN, until: day(6) },
   ));
@@ -126,15 +134,13 @@ test("balances leave out a time as a community until it has bills, and a joint d
           runs.flat().reduce((sum, bill) => (bill.account === account ? sum + chargesOf(bill) : sum), 0n);
         const api = agentClient(join(directory, "agent.sock"));
 
-        const { ledger } = await api.status();
-        const head = { name: "dep2", ...ledger, blockHash: ledger.head };
-        const standing = async () => ({ context: billed.street.context, head });
-        const queries = new LedgerQueries({ agent: api, totals: new TotalsFiles(directory), standing });
         const edges = [0, hourAt(day(2)), hourAt(day(4)), hourAt(day(5))];
-        let answer = await queries.communityTrades(edges);
-        while (!answer.isComplete) answer = await queries.communityTrades(edges);
         assert.ok(charged("0002", unregistered) > 10_000n);
-        assert.equal(answer.amounts, ["0", `${-charged("0002", unregistered)}`, "0"]);
+        assert.equal(await communityTrades(billed, directory, edges), [
+          "0",
+          `${-charged("0002", unregistered)}`,
+          "0",
+        ]);
 
         await withWebUi(billed.street, { api, directory }, async ({ manager }) => {
           const assertOwed = async (unbillable: unknown, ...runs: (readonly Bill[])[]) => {
@@ -205,6 +211,21 @@ test("a bill warns of late energy from the time as a community", () =>
     },
     { ...PLAN, until: day(3), transactions: answered([2, "registered"], [6, "joint"]) },
   ));
+
+/** Returns what the dashboard of account 2 leaves out of its balance. */
+async function communityTrades({ street }: BilledStreet, directory: string, edges: readonly number[]) {
+  const agent = agentClient(join(directory, "agent.sock"));
+  const { ledger } = await agent.status();
+  const standing = async () => ({
+    context: street.context,
+    head: { name: "dep2", ...ledger, blockHash: ledger.head },
+  });
+  const queries = new LedgerQueries({ agent, totals: new TotalsFiles(directory), standing });
+  for (;;) {
+    const { amounts, isComplete } = await queries.communityTrades(edges);
+    if (isComplete) return amounts;
+  }
+}
 
 /** Adds up a bill's own lines. A line for an earlier bill fails the test. */
 function chargesOf({ figures: { lines } }: Bill): bigint {

@@ -23,10 +23,10 @@ import { amountOf } from "../bills/ownLines.ts";
 import type { Run } from "../bills/planRun.ts";
 import { alignedPeriod, without } from "../bills/runParts.ts";
 import { type KnownMovements, readAllRecords } from "../books/accountRecords.ts";
-import { communityCharges } from "./communityCharges.ts";
+import { owedBalances } from "./owedBalances.ts";
 import { streetMovements } from "./paymentsArchive.ts";
 import { planStreetBills, type StreetDrafts, streetDifferences, unreadIn } from "./planStreetBills.ts";
-import { balanceWithWaiting, householdOf, type StreetAccounts } from "./streetAccounts.ts";
+import { householdOf, type StreetAccounts } from "./streetAccounts.ts";
 import { offLedgerContent, paymentContents, streetImportTerms } from "./streetImport.ts";
 import { owedCents, roundOwed } from "./streetPayments.ts";
 import { assertCurrent, submitPlanned } from "./submitPlanned.ts";
@@ -94,7 +94,7 @@ async function streetOverview(street: StreetAccounts, issued: IssuedSeries): Pro
   const { genesis, time, ledger, state, settings } = street;
   const dayOf = (interval: number) => dateAt(time, interval * genesis.intervalMs);
   const times = await communityPeriods(ledger);
-  const notDue = await communityCharges(street, issued, times);
+  const balances = await owedBalances(street, issued, times);
 
   const accounts = street.households.map((household) => {
     const { account, name, from, to, hasLeft } = household;
@@ -108,7 +108,7 @@ async function streetOverview(street: StreetAccounts, issued: IssuedSeries): Pro
           to: hasLeft ? laterDate(dayOf((to ?? state.nextInterval) - 1), 1) : null,
         },
       ],
-      dueCents: owedCents(balanceWithWaiting(street, household) - (notDue.get(account) ?? 0n), settings),
+      dueCents: owedCents(balances.get(account) ?? 0n, settings),
       billedTo: billed === undefined ? null : dayOf(billed.to),
     };
   });

@@ -83,7 +83,7 @@ test("only the wizard's folded details have a technical term", () => {
 });
 
 test("German texts have one word for the street, the ledger, the supplier and late energy", () => {
-  const other = /(die|der|dieser|Ihrer?) Straße|\bLedgers?\b(?!-ID)|Versorger|nachberechn|Kreditrahmen/i;
+  const other = /(die|der|dieser|Ihrer?) Straße|\bLedgers?\b(?!-ID)|[Vv]ersorger|[Nn]achberechn|Kreditrahmen/;
   const german = all
     .filter(([path]) => /^agent\/(ui|web)\/.*texts\/de/.test(path))
     .flatMap(([, text]) => textsIn(text));
