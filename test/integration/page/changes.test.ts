@@ -150,7 +150,10 @@ if (hasPrograms("the list of changes in a browser", "chromium")) {
   test("a new password in one tab makes another tab forget the admin key", () =>
     onPhone(0, async (tab, office) => {
       await openReview(tab, office);
-      await tab.does("Sign and submit");
+      await tab.press("Sign and submit");
+      await tab.sees("Earlier refusals");
+      await tab.evaluate('location.hash = "#/prices"');
+      await tab.does("A registered community", "Review new prices");
       await tab.sees("Forget it now");
 
       const [popup] = await Promise.all([
