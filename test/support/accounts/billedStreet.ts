@@ -49,6 +49,8 @@ export type BilledPlan = {
   /** The GridAdmin's other transactions, by local time. */
   readonly transactions?: Readonly<Record<string, TransactionContent>>;
   readonly tariff?: TariffRequest;
+  /** Exact amounts in the history, by the home's name and the hour, as in {@link BilledStreet.flows}. */
+  readonly planted?: Readonly<Record<string, readonly [generatedWh: number, consumedWh: number]>>;
   /** The power of the solar panels, which every second household has. */
   readonly solarPeakW?: number;
   /** A version below 5 has no currency, so the street then counts in ledger units. */
@@ -104,6 +106,7 @@ export class BilledStreet {
   constructor(plan: BilledPlan) {
     this.#plan = plan;
     if (plan.solarPeakW !== undefined) this.#households.solarPeakW = plan.solarPeakW;
+    for (const [key, flow] of Object.entries(plan.planted ?? {})) this.#households.planted.set(key, flow);
     const earliest = intervalIndex(hourAt(plan.from));
     const { protocolVersion: rules = NEWEST_PROTOCOL_VERSION } = plan;
     const policy =

@@ -46,6 +46,8 @@ export const FIRST_REGISTER_WH = 1_000_000n;
 /** The meters of all households. Every second household has a solar roof, which generates most at noon. */
 export class PaperHouseholds {
   solarPeakW = 3_000;
+  /** What a household generates and consumes in place of the random amounts, by its name and the hour. */
+  readonly planted = new Map<string, readonly [number, number]>();
   readonly #registers = new Map<string, Registers>();
   readonly #firstNames = new Map<string, string>();
   readonly #random = seededRandom(1);
@@ -66,10 +68,9 @@ export class PaperHouseholds {
    */
   live(name: string, hour: number): readonly [number, number] {
     const sun = Math.max(0, Math.sin((((hour % 24) - 6) * Math.PI) / 12)) * (Number(name.slice(3)) % 2);
-    const did = [
-      Math.round(this.solarPeakW * sun * this.#random()),
-      100 + Math.round(700 * this.#random()),
-    ] as const;
+    const did =
+      this.planted.get(`${name} ${hour}`) ??
+      ([Math.round(this.solarPeakW * sun * this.#random()), 100 + Math.round(700 * this.#random())] as const);
     const [generation, consumption] = this.of(name);
     this.#registers.set(this.#firstNames.get(name) ?? name, [
       generation + BigInt(did[0]),
