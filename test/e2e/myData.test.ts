@@ -43,6 +43,24 @@ async function answer(tab: Tab, records: RecordsStreet): Promise<void> {
   assert.equal([await records.read("adviser", "dep1"), tab.faults], ["ACCESS_REVOKED", []]);
 }
 
+/** The proposed key reads only the own home, and the list tells it from one that reads every home. */
+async function createKeys(tab: Tab, url: string): Promise<void> {
+  const statusOfBlocks = async () => {
+    const authorization = `Bearer ${await tab.page.locator("[role=status] code").innerText()}`;
+    return (await fetch(`${url}/api/v1/blocks/1`, { headers: { authorization } })).status;
+  };
+  await tab.fill("Application name", "wall display");
+  await tab.press("Create API key");
+  await tab.sees("Reads your home and the street’s totals");
+  assert.is(await statusOfBlocks(), 403);
+
+  await tab.fill("Application name", "audit");
+  await tab.page.getByLabel("all other homes").check();
+  await tab.press("Create API key");
+  await tab.sees("Reads every home’s consumption and balance");
+  assert.is(await statusOfBlocks(), 200);
+}
+
 test("shows who asks and who has read, and confirms, refuses and revokes", () =>
   withRecords({ gateways: 2, terms: { inquiryDays: 30 } }, (records) =>
     withCommands(records, async (run, directory) => {
@@ -59,6 +77,7 @@ test("shows who asks and who has read, and confirms, refuses and revokes", () =>
         const tab = await browser.open(url, PHONE);
         await choosePassword(tab, await household.files.newCode());
         await answer(tab, records);
+        await createKeys(tab, url);
         await household.files.choose({ isOpen: true });
         assert.is((await ask("/api/v1/access")).status, 403);
       }).finally(() => browser.close());

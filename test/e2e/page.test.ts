@@ -52,6 +52,7 @@ test("two homes with meters found a street, with no browser error and no request
             const { roster, genesis } = await streetAt(directory);
             const { currency, supplierPaidBy, week } = genesis.policies[0]?.policy.tariff ?? {};
             assert.equal([currency, supplierPaidBy, week], ["EUR", "street", [PRICES]]);
+            assert.is(genesis.policies[0]?.policy.keepDays, 60);
             assert.equal(genesis.records, { keepers: null, copies: 3, inquiryDays: 0 });
             assert.equal(roster.members.map(({ name }) => name).sort(), ["haus-5", "haus-7"]);
           }
@@ -137,6 +138,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.fill("Supplier’s price", "32 ct");
   await founder.press("Continue");
   await founder.sees("€0.20/kWh");
+  await founder.sees("It keeps them for 60 days.");
   await founder.fill("Passphrase", PASSPHRASE);
   await founder.fill("Confirm passphrase", PASSPHRASE);
   await founder.press("Create the street");

@@ -19,10 +19,12 @@ import { MAX_TRANSACTION_BYTES } from "../../../agent/core/ledger/state/transact
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import { MAX_EVENT_STREAMS } from "../../../agent/web/apiRoutes.ts";
 import { MAX_REQUESTS, rateLimit } from "../../../agent/web/guards.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { edso } from "../../support/commands/cliWorld.ts";
 import { withServer } from "../../support/web/apiWorld.ts";
 import {
   browserAt,
+  householdIn,
   OWN_CODE,
   type PageAnswer,
   type PageWorld,
@@ -190,6 +192,34 @@ test("a read-only visitor can change nothing, and another website cannot use the
       assert.is(await vote({}, "x".repeat(MAX_TRANSACTION_BYTES)), "413 PAGE_TOO_LONG");
     }),
   ));
+
+test("the command's key reads the whole street unless it is for the own home, and the list says which", () =>
+  withPage({}, (world) =>
+    withServer(world.directory, { head: 3 }, async () => {
+      await claim(world, await owner(world, "code"));
+      const balancesFor = async (...words: string[]) =>
+        said(await world.ask("/api/v1/accounts", undefined, bearer(await owner(world, "key", ...words))));
+      assert.equal(
+        [await balancesFor("audit"), await balancesFor("wall", "--home")],
+        ["200", "403 PAGE_HOME_ONLY"],
+      );
+      assert.equal((await world.ask(OWNER)).body.keys, [
+        { name: "audit", right: "look", scope: "street" },
+        { name: "wall", right: "look", scope: "home" },
+      ]);
+    }),
+  ));
+
+test("a route that the API has, but the table of audiences lacks, is served to nobody", () =>
+  withTemporaryDirectory((directory) => {
+    const household = householdIn(directory, { serve: () => async () => Response.json("served") });
+    return withPage({ directory, household }, async (world) => {
+      const key = bearer(await owner(world, "key", "audit", "--change"));
+      assert.is((await world.ask("/api/v1/blocks/1", undefined, key)).body, "served");
+      for (const path of ["/api/v1/new", "/api/v1/blocks/1/readings", "/api/v1/household/new"])
+        assert.is(said(await world.ask(path, undefined, key)), "404 API_NO_SUCH_ROUTE", path);
+    });
+  }));
 
 test("one device's streams and requests are limited, and a closed one frees its slot", () =>
   withPage({}, async (world) => {

@@ -164,6 +164,8 @@ test("the wizard checks prices before it stores them, and creates only the stree
       { ...terms, tariff: undefined, ...inquiryBy(`02${"ff".repeat(32)}`) },
     ])
       assert.is(said(await ask(`${API}/street/terms`, wrong)), "409 PAGE_REGULATOR_INVALID");
+    for (const wrong of [{ keepDays: 59 }, { keepDays: 60, tariff: undefined }])
+      assert.is(said(await ask(`${API}/street/terms`, { ...terms, ...wrong })), "400 PAGE_BAD_REQUEST");
     assert.is((await ask(`${API}/state`)).body.terms, null);
     assert.is((await ask(`${API}/street/terms`, terms)).body.firstPrices.prices.week[0].trade, "200000");
     await ask(`${API}/street/confirm`, { name: "oak-2", code: "AAAABBBB" });
