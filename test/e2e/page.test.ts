@@ -138,7 +138,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.fill("Supplier’s price", "32 ct");
   await founder.press("Continue");
   await founder.sees("€0.20/kWh");
-  await founder.sees("It keeps them for 60 days.");
+  await founder.sees("your balance for 60 days.");
   await founder.fill("Passphrase", PASSPHRASE);
   await founder.fill("Confirm passphrase", PASSPHRASE);
   await founder.press("Create the street");

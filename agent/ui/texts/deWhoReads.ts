@@ -6,12 +6,15 @@ export const deWhoReads: typeof enWhoReads = {
   days: (days) => `${days} Tage lang`,
   usualDays: (short, long) =>
     `so lange, wie die Gemeinschaft festgelegt hat, meist ${short} oder ${long} Tage`,
-  neighbours: (days) =>
-    `Das Gateway jedes Nachbarn erhält Ihren Verbrauch und Ihre Erzeugung je Intervall, Ihre Käufe und Verkäufe und Ihren Kontostand, um die Beträge zu prüfen. Es speichert diese Daten ${days}. Sie zeigen, wann Sie zu Hause sind.`,
+  gatewaysTitle: "Das Gateway jedes Nachbarn",
+  gateways: (days) =>
+    `Es speichert Ihre Energie je Intervall, Ihre Käufe und Verkäufe und Ihren Kontostand ${days}. Diese Daten zeigen, wann Sie zu Hause sind. Wer es darauf anlegt, kann sie dort auslesen und aufbewahren.`,
+  screensTitle: "Die Bildschirme Ihrer Nachbarn",
   screens:
-    "Ihre Nachbarn sehen am Bildschirm nur den Handel mit Ihnen und die Summen der Gemeinschaft. Bei nur zwei Haushalten verraten die Summen Ihre Werte. Wer es darauf anlegt, kann alle diese Daten trotzdem aus seinem Gateway auslesen und aufbewahren.",
+    "Sie zeigen nur den Handel mit Ihnen und die Summen der Gemeinschaft. Bei nur zwei Haushalten verraten die Summen Ihre Werte.",
+  treasurerTitle: "Die Kassenführung und eine Stellvertretung",
   treasurer: (days) =>
-    `Die Gateways der Kassenführung und einer Stellvertretung speichern diese Daten ${days} Tage lang, damit sich Rechnungen berichtigen lassen. Die Kassenführung hat außerdem Ihren Namen, Ihre Anschrift, Ihre Bankdaten und Ihre Rechnungen.`,
+    `Deren Gateways speichern die Daten ${days} Tage lang, damit sich Rechnungen berichtigen lassen. Die Kassenführung hat außerdem Ihren Namen, Ihre Anschrift, Ihre Bankdaten und Ihre Rechnungen.`,
   question: "Wie lange speichern die Haushalte die Messwerte ihrer Nachbarn?",
   recommended: (days) => `${days} Tage (empfohlen)`,
   option: (days) => `${days} Tage`,

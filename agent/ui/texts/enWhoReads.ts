@@ -5,12 +5,15 @@ export const enWhoReads = {
   days: (days: number) => `for ${days} days`,
   usualDays: (short: number, long: number) =>
     `for as long as the street has chosen, usually ${short} or ${long} days`,
-  neighbours: (days: string) =>
-    `Every neighbour’s gateway receives your consumption and generation for each interval, your trades and your balance, in order to check the amounts. It keeps them ${days}. They show when you are at home.`,
+  gatewaysTitle: "Every neighbour’s gateway",
+  gateways: (days: string) =>
+    `It stores your energy for each interval, your trades and your balance ${days}. This data shows when you are at home. A neighbour who wants to can read it there, and keep it.`,
+  screensTitle: "Your neighbours’ screens",
   screens:
-    "Your neighbours’ screens show only their trades with you and the street’s totals. In a street of two homes, the totals reveal your figures. A neighbour who wants to can still read all of the above from their gateway, and keep it.",
+    "They show only their trades with you, and the street’s totals. In a street of two homes, the totals reveal your figures.",
+  treasurerTitle: "The treasurer and one deputy",
   treasurer: (days: number) =>
-    `The gateways of the treasurer and one deputy keep this data for ${days} days, so that bills can be corrected. The treasurer also has your name, address, bank details and bills.`,
+    `Their gateways keep the data for ${days} days, so that bills can be corrected. The treasurer also has your name, address, bank details and bills.`,
   question: "How long do the homes keep their neighbours’ readings?",
   recommended: (days: number) => `${days} days (recommended)`,
   option: (days: number) => `${days} days`,

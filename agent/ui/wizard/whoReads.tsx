@@ -15,12 +15,24 @@ const texts = translated({ en: enWhoReads, de: deWhoReads });
 export function WhoReads({ terms }: { readonly terms?: TermsRequest }): VNode {
   const { least, usual } = KEEP_DAYS;
   const days = terms === undefined ? texts.usualDays(least, usual) : texts.days(terms.keepDays ?? usual);
+  const rows = [
+    [texts.gatewaysTitle, texts.gateways(days)],
+    [texts.screensTitle, texts.screens],
+    [texts.treasurerTitle, texts.treasurer(BILLING_KEEP_DAYS)],
+  ];
   return (
     <section>
       <h2>{texts.title}</h2>
-      <p class="quiet">{texts.neighbours(days)}</p>
-      <p class="quiet">{texts.screens}</p>
-      <p class="quiet">{texts.treasurer(BILLING_KEEP_DAYS)}</p>
+      <ul class="rows">
+        {rows.map(([who, what]) => (
+          <li>
+            <div>
+              {who}
+              <small>{what}</small>
+            </div>
+          </li>
+        ))}
+      </ul>
     </section>
   );
 }
