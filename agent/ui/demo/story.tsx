@@ -48,7 +48,7 @@ function sentencesOf({ endMs, dso, cheat, recall, missing, late }: DemoStory): r
     const charge = cheat.amount === null ? null : amount(cheat.amount);
     sentences.push(t.cheated({ time, name: nameOf(cheat.by), victim, charge, energy: energy(cheat.wh) }));
     if (cheat.refusedBy.length > 0) sentences.push(t.refused(namesOf(cheat.refusedBy)));
-    if (recall !== null) sentences.push(t.replaced(nameOf(cheat.by), nameOf(dso)));
+    if (recall !== null) sentences.push(t.replaced(nameOf(dso)));
   } else if (recall !== null) {
     sentences.push(t.silent(time, nameOf(recall.former)), t.elected(namesOf(recall.by), nameOf(dso)));
   }
