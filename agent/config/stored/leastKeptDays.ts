@@ -1,7 +1,7 @@
 /**
  * Decides whether a gateway needs its blocks for bills, and so keeps them longer than the policy requires.
  *
- * @source docs/concepts/data-retention.md, "The treasurer's gateway"
+ * @source docs/concepts/data-retention.md, "The treasurer and the deputy"
  */
 
 import { existsSync } from "node:fs";
