@@ -18,7 +18,6 @@ NEEDED_MEMORY_MIB=850
 OLDEST_NODE=20.19
 # Another run of apt, such as the daily one, may hold its lock after a boot.
 LOCK_SECONDS=600
-PAUSE_SECONDS=5
 
 # Usage: fail STATUS LINE ...
 # The statuses are those of sysexits.h.
@@ -94,18 +93,12 @@ check_system() {
 
 # DPkg::Lock::Timeout does not cover the lock of the lists.
 update_lists() {
-  waited=0
-  until said=$(LC_ALL=C apt-get -qq --error-on=any update 2>&1); do
-    case $said in
-    *'Could not get lock'*) ;;
-    *) fail 69 "$said" 'apt could not read its package lists. Check the internet connection and the date, and try again.' ;;
-    esac
-    [ "$waited" -lt "$LOCK_SECONDS" ] ||
-      fail 75 "$said" 'Another program is still using apt. Try again when it has finished.'
-    [ "$waited" -gt 0 ] || echo 'Waiting for another program that is using apt.'
-    sleep "$PAUSE_SECONDS"
-    waited=$((waited + PAUSE_SECONDS))
-  done
+  status=0
+  LOCK_WAIT_SECONDS=$LOCK_SECONDS perl "$sources/deploy/deb/files/libexec/await-lock" --file /var/lib/apt/lists/lock \
+    apt-get -qq --error-on=any update || status=$?
+  [ "$status" != 75 ] || fail 75 'Another program is still using apt. Try again when it has finished.'
+  [ "$status" = 0 ] ||
+    fail 69 'apt could not read its package lists. Check the internet connection and the date, and try again.'
 }
 
 install_node() {
@@ -114,7 +107,7 @@ install_node() {
   if command -v node >/dev/null; then
     require_node "$(node --print process.versions.node)" 'this computer has'
   else
-    offered=$(LC_ALL=C apt-cache policy nodejs | sed -nE 's/^ *Candidate: ([0-9]+:)?([0-9.]+).*/\2/p')
+    offered=$(apt-cache --no-all-versions show nodejs | sed -nE 's/^Version: ([0-9]+:)?([0-9.]+).*/\2/p')
     [ -z "$offered" ] || require_node "$offered" 'this system offers'
     missing=nodejs
   fi

@@ -23,6 +23,22 @@ export async function installedPackage(): Promise<Installed> {
   });
 }
 
+/**
+ * Saves the installed package as a .deb at `path`. The file is written atomically.
+ *
+ * @throws UpdateError `UPDATE_NOT_KEPT`
+ */
+export async function saveInstalled(installed: Installed, path: string): Promise<void> {
+  const { isDone, why } = await tool("/usr/lib/edso/libexec/save-package", [installed.package, path]);
+  if (isDone) return;
+
+  throw new UpdateError("UPDATE_NOT_KEPT", {
+    what: "the installed version cannot be saved for a rollback",
+    why,
+    next: "fix the problem that is reported, or install the new version's .deb with apt; nothing was changed",
+  });
+}
+
 /** Returns the options that make dpkg-query or dpkg-deb print these package fields, separated by spaces. */
 export function showing(...fields: readonly string[]): readonly string[] {
   return ["--show", `--showformat=${fields.map((field) => `\${${field}}`).join(" ")}`];

@@ -48,7 +48,7 @@ async function* read(path: string): AsyncGenerator<Buffer> {
     const why = (error as Error).message;
     throw new UpdateError(
       "UPDATE_NO_FILE",
-      { what: `${path} cannot be read`, why, next: "check the path" },
+      { what: `the file ${path} cannot be read`, why, next: "check the path" },
       error,
     );
   }
@@ -129,5 +129,9 @@ function failed(address: string, error: unknown): UpdateError {
   const { message, cause } = error as Error;
   const why = cause instanceof Error ? `${message}: ${cause.message}` : message;
   const next = CODES.UPDATE_FETCH.next;
-  return new UpdateError("UPDATE_FETCH", { what: `${address} could not be downloaded`, why, next }, error);
+  return new UpdateError(
+    "UPDATE_FETCH",
+    { what: `the update could not be downloaded from ${address}`, why, next },
+    error,
+  );
 }

@@ -11,6 +11,8 @@ const REPORTED_CHARACTERS = 600;
 /** The result of running a program. */
 export type ToolResult = {
   readonly isDone: boolean;
+  /** The exit status, or null if the program did not start or was killed. */
+  readonly exit: number | null;
   readonly out: string;
   /** The end of the program's output, joined into one line. */
   readonly why: string;
@@ -32,7 +34,8 @@ export function tool(program: string, args: readonly string[], timeoutMs = 0): P
         .slice(-REPORTED_CHARACTERS)
         .trim()
         .replace(/\s*\n\s*/g, "; ");
-      resolve({ isDone: error === null, out, why });
+      const code = error === null ? 0 : error.code;
+      resolve({ isDone: error === null, exit: typeof code === "number" ? code : null, out, why });
     });
   });
 }

@@ -20,8 +20,10 @@ import { REPORT, UPDATE_PATHS } from "./updatePaths.ts";
  * installed when it is needed.
  */
 export const ROLLBACK_SCRIPT = "/usr/lib/edso/libexec/return";
+const AWAIT_LOCK = "/usr/lib/edso/libexec/await-lock";
+/** The exit status of {@link AWAIT_LOCK} if the lock stays held. dpkg itself exits with at most 2. */
+const STILL_LOCKED = 75;
 const ASK_EVERY_MS = 10_000;
-const LOCKED = /locked by another process/;
 
 /** Reports a progress message. */
 export type ReportProgress = (text: string) => void;
@@ -42,12 +44,29 @@ export async function tryVersion(versions: Versions, report: ReportProgress): Pr
   await mkdir(REPORT, { recursive: true, mode: 0o755 });
   await replaceDurably(UPDATE_PATHS.onTrial, `${versions.to}\n`, { mode: 0o644 });
   report(`installing ${versions.to}`);
-  const { isDone, why } = await tool("dpkg", ["--force-confold", "--install", UPDATE_PATHS.next]);
-  if (!isDone && LOCKED.test(why)) throw await locked(why);
+  const { isDone, exit, why } = await tool(AWAIT_LOCK, [
+    "dpkg",
+    "--force-confold",
+    "--install",
+    UPDATE_PATHS.next,
+  ]);
+  if (exit === STILL_LOCKED) throw await locked();
   if (!isDone) throw await rollBack(versions, "UPDATE_NOT_INSTALLED", `dpkg: ${why}`, report);
   const health = await watch(versions, before, hadWebUi, report);
   if (health.kind === "failed") throw await rollBack(versions, "UPDATE_UNHEALTHY", health.why, report);
   return health.because;
+}
+
+/**
+ * Waits until no other program is installing packages.
+ *
+ * @throws UpdateError `UPDATE_DPKG_LOCKED`
+ */
+export async function awaitDpkg(report: ReportProgress): Promise<void> {
+  if ((await tool("env", ["LOCK_WAIT_SECONDS=0", AWAIT_LOCK, "true"])).exit !== STILL_LOCKED) return;
+
+  report("waiting for another program that is installing packages");
+  if ((await tool(AWAIT_LOCK, ["true"])).exit === STILL_LOCKED) throw await locked();
 }
 
 /** Ends the trial and keeps the installed version. After this, nothing rolls it back. */
@@ -130,8 +149,12 @@ async function rollBack(
   });
 }
 
-async function locked(why: string): Promise<UpdateError> {
+async function locked(): Promise<UpdateError> {
   await endTrial();
   const { what, next } = CODES.UPDATE_DPKG_LOCKED;
-  return new UpdateError("UPDATE_DPKG_LOCKED", { what, why, next });
+  return new UpdateError("UPDATE_DPKG_LOCKED", {
+    what,
+    why: "it has held dpkg's lock for ten minutes",
+    next,
+  });
 }

@@ -7,14 +7,20 @@ import { chmod, mkdir } from "node:fs/promises";
 import { CODES } from "../../agent/codes/codes.ts";
 import { type BundleFacts, tampered } from "./bundle.ts";
 import { type Installed, isWanted } from "./decision.ts";
-import { installedPackage, orderOf, showing } from "./installed.ts";
+import { installedPackage, orderOf, saveInstalled, showing } from "./installed.ts";
 import { agentStatus } from "./probes.ts";
 import { receive } from "./receive.ts";
 import { forgetFailure, forgetRefusal, publish, rollbackOf } from "./report.ts";
 import { resultOf, stateAfter, type UpdateResult, type UpdateState } from "./result.ts";
-import { saveInstalled } from "./saveInstalled.ts";
 import { tool } from "./tool.ts";
-import { endTrial, type ReportProgress, ROLLBACK_SCRIPT, removePackages, tryVersion } from "./trial.ts";
+import {
+  awaitDpkg,
+  endTrial,
+  type ReportProgress,
+  ROLLBACK_SCRIPT,
+  removePackages,
+  tryVersion,
+} from "./trial.ts";
 import { trustedKeys } from "./trustedKeys.ts";
 import { postponement } from "./turns.ts";
 import { exitOf, UpdateError } from "./updateError.ts";
@@ -81,6 +87,7 @@ async function install({ bundle, isUnattended, report }: UpdateRequest, versions
   });
   if (reason !== null) return reason;
   await refuseMislabelled(facts);
+  await awaitDpkg(report);
   report(`saving ${installed.version} in case a rollback is needed`);
   await saveInstalled(installed, UPDATE_PATHS.former);
   // A download can take long, so this is checked last.

@@ -10,8 +10,9 @@ card=$boot/edso
 data=/var/lib/edso
 progress=/var/lib/edso-card
 # Another program, such as the daily apt run, may hold dpkg's lock for some minutes.
-LOCK_ATTEMPTS=120
-LOCK_PAUSE_SECONDS=5
+LOCK_SECONDS=600
+# The unpacked package needs less than this.
+NEEDED_MEGABYTES=250
 RESTART='restart the gateway, which continues the installation; if it fails again, use another SD card'
 
 # Usage: report LINE ...
@@ -29,15 +30,23 @@ fail() {
 
 # Runs a command, and reports the end of its output if it fails.
 must() {
-  attempts=$LOCK_ATTEMPTS
-  until said=$("$@" 2>&1); do
-    attempts=$((attempts - 1))
-    case $said in
-    *"locked by another process"*) [ "$attempts" -gt 0 ] && sleep "$LOCK_PAUSE_SECONDS" && continue ;;
-    *"No space left on device"*) fail 'the SD card is full' 'use an SD card of at least 8 GB' ;;
-    esac
-    fail "$1 failed: $(printf %s "$said" | tail -n 4 | tr -cs ' -~' ' ' | cut -c 1-400)" "$RESTART"
-  done
+  said=$("$@" 2>&1) && return 0
+  [ "$?" != 75 ] || fail 'another program has been installing packages for ten minutes' \
+    'wait for half an hour, and restart the gateway, which continues the installation'
+  free=$(df --output=avail --block-size=1M /var/lib /usr/lib /usr/lib/edso 2>/dev/null | sed 1d | sort -n | head -n 1)
+  [ "$free" -ge "$NEEDED_MEGABYTES" ] || fail 'the SD card is full' 'use an SD card of at least 8 GB'
+  fail "${1%_when_free} failed: $(printf %s "$said" | tail -n 4 | tr -cs ' -~' ' ' | cut -c 1-400)" "$RESTART"
+}
+
+# Waits for dpkg's lock as the package's libexec/await-lock does, which is not installed yet. It returns 75 if the lock
+# stays held.
+dpkg_when_free() {
+  perl -MFcntl -e '$^F = 255; $seconds = shift; $request = pack("s x62", F_WRLCK);
+    if (open(LOCK, ">>", "/var/lib/dpkg/lock-frontend") && !fcntl(LOCK, F_SETLK, $request)) {
+      print STDERR "Waiting for another program that is installing packages.\n";
+      until (fcntl(LOCK, F_SETLK, $request)) { exit 75 if $seconds-- <= 0; sleep 1 }
+    }
+    exec("dpkg", @ARGV) or exit 127' "$LOCK_SECONDS" "$@"
 }
 
 setting() {
@@ -97,14 +106,14 @@ install_edso() {
   report 'The gateway is installing edso, which takes a few minutes.' \
     'If the power has failed, start the gateway again, and it continues.'
   # A power cut may have interrupted cloud-init's apt. The steps below report what this leaves broken.
-  dpkg --force-confdef --force-confold --configure --pending || true
-  must dpkg --unpack "$card/edso.deb"
+  dpkg_when_free --force-confdef --force-confold --configure --pending || true
+  must dpkg_when_free --unpack "$card/edso.deb"
   must systemd-sysusers edso.conf
   must systemd-tmpfiles --create edso.conf
   record_card
   store_setup_code
   store_hotspot
-  must dpkg --configure edso
+  must dpkg_when_free --configure edso
   sync
   enable_updates
   must systemctl enable edso-status.path edso-status.service

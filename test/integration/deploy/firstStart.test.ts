@@ -13,6 +13,7 @@ import { OLD, UpdateWorld } from "./updateWorld.ts";
 const BOOT = "/boot/firmware";
 const CODE = "/var/lib/edso/claim-code";
 const URL = "https://example.org/edso.edso-update";
+const PATH = "PATH=/root/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 /** The copy runs no systemd and is no Pi. Its `sync` counts down, and then ends the script as a power cut would. */
 const STAND_INS = {
   dpkg: '[ "$1" != --print-architecture ] || exec cat /root/architecture\nexec /usr/bin/dpkg "$@"',
@@ -31,8 +32,7 @@ else {
   const status = () => world.read(`${BOOT}/status.txt`);
   const run = async (script: string, flushes = -1) => {
     await world.put("/root/flushes", `${flushes}\n`);
-    const path = "PATH=/root/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-    return system.run("env", path, "sh", `${BOOT}/${script}`);
+    return system.run("env", PATH, "sh", `${BOOT}/${script}`);
   };
   const start = async (flushes = -1) => (await run("edso/install.sh", flushes)).exit;
   let code = "";
@@ -89,6 +89,12 @@ else {
     assert.is(trust(), "ntp");
     assert.is(await start(), 0, await status());
     assert.equal([await world.read("/var/lib/edso-card/name"), trust()], ["oak-1\n", "rtc"]);
+  });
+
+  test("waits for another program that installs packages", async () => {
+    await world.put("/root/flushes", "-1\n");
+    assert.is(await world.runBesideDpkg("env", PATH, "sh", `${BOOT}/edso/install.sh`), 0, await status());
+    await assertInstalled();
   });
 
   test("the hook repeats cloud-init's steps only until the installation begins, and then leaves the user's files", async () => {

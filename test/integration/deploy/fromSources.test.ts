@@ -18,15 +18,15 @@ import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts
 
 const ROOT = resolve(import.meta.dirname, "../../..");
 const SCRIPT = readFileSync(join(ROOT, "deploy/install.sh"), "utf8");
+const AWAIT_LOCK = "deploy/deb/files/libexec/await-lock";
 /** These programs stand in for those of a system, so that the script cannot change this one. */
 const SYSTEM = {
   id: "echo 0",
   df: "echo Avail; echo 9000",
   awk: withMemory(927_000),
-  sleep: "true",
   dpkg: 'if [ "$1" = --print-architecture ]; then echo arm64; else /usr/bin/dpkg "$@"; fi',
   "apt-get": 'case "$*" in *update) ;; *) echo "apt-get $*"; exit 100 ;; esac',
-  "apt-cache": "echo '  Candidate: 20.19.2+dfsg-1'",
+  "apt-cache": "echo 'Version: 20.19.2+dfsg-1'",
 };
 const TOOLS = [
   "sh",
@@ -41,6 +41,7 @@ const TOOLS = [
   "mkdir",
   "sha256sum",
   "cut",
+  "perl",
 ];
 const PAIR = generateKeyPairSync("ed25519");
 const PUBLIC_KEY = String(PAIR.publicKey.export({ type: "spki", format: "pem" }));
@@ -61,7 +62,9 @@ function install(
   for (const name of TOOLS) symlinkSync(`/usr/bin/${name}`, join(bin, name));
   for (const [name, text] of Object.entries({ ...SYSTEM, ...changed }))
     writeFileSync(join(bin, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
-  writeFileSync(join(directory, "deploy/install.sh"), script.replaceAll("/etc/edso", directory));
+  const own = script.replaceAll("/etc/edso", directory).replaceAll("/var/lib/apt/lists", directory);
+  writeFileSync(join(directory, "deploy/install.sh"), own);
+  cpSync(join(ROOT, AWAIT_LOCK), join(directory, AWAIT_LOCK));
   writeFileSync(join(directory, "my key.pub"), PUBLIC_KEY.replaceAll("\n", "\r\n"));
   writeFileSync(join(directory, "private.pem"), PAIR.privateKey.export({ type: "pkcs8", format: "pem" }));
   writeFileSync(join(directory, "package-lock.json"), "{}");
@@ -81,10 +84,10 @@ for (const [obstacle, changed, status, message] of [
     69,
     "has 426 MiB.\nBuild the package on a laptop and prepare a card",
   ],
-  ["lists that stay locked", { "apt-get": "echo 'E: Could not get lock'; exit 100" }, 75, "still using apt"],
+  ["lists that stay locked", { "apt-get": "exit 75" }, 75, "still using apt"],
   ["no internet connection", { "apt-get": "exit 100" }, 69, "Check the internet connection"],
   ["an old Node.js", { node: "echo 18.19.0" }, 69, "this computer has Node.js 18.19.0"],
-  ["Debian 12", { "apt-cache": "echo '  Candidate: 18.20.4+dfsg-1~deb12u1'" }, 69, "offers Node.js 18.20.4"],
+  ["Debian 12", { "apt-cache": "echo 'Version: 18.20.4+dfsg-1~deb12u1'" }, 69, "offers Node.js 18.20.4"],
 ] as const)
   for (const lineEnd of ["\n", "\r\n"])
     test(`install.sh with ${JSON.stringify(lineEnd)} names the obstacle: ${obstacle}`, () =>
@@ -110,13 +113,13 @@ for (const [args, status, message] of [
       assert.match(run.stderr, message);
     }));
 
-test("install.sh waits for apt's lists, and sets up the key and the update address", () =>
+test("install.sh locks apt's lists, and sets up the key and the update address", () =>
   withTemporaryDirectory(async (directory) => {
     const programs = {
       ...Object.fromEntries(["npm", "tar", "chown", "runuser"].map((name) => [name, "true"])),
       node: "echo 20.19.2",
-      "apt-get": "[ -e waited ] || { echo 'E: Could not get lock /var/lib/apt/lists/lock' >&2; exit 100; }",
-      sleep: ": >waited",
+      // apt fails unless the script holds the lock for it.
+      "apt-get": `case "$*" in *update) ! LOCK_WAIT_SECONDS=0 perl ${AWAIT_LOCK} --file lock /bin/true ;; esac`,
       systemctl: 'echo "systemctl $*"',
     };
     const run = install(directory, programs, SCRIPT, ["--trust", "my key.pub", "--url", URL]);

@@ -8,19 +8,11 @@ import * as assert from "uvu/assert";
 import { resultIn, updateReport } from "../../../agent/adapters/systemd/updateReport.ts";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
 import { bundleOf, STATUS_FILE } from "./smallPackage.ts";
-import { ARCHITECTURE, OLD, privateKey, UPDATER, UpdateWorld } from "./updateWorld.ts";
+import { ARCHITECTURE, BUNDLE, OLD, privateKey, UPDATER, UpdateWorld, WAY_BACK } from "./updateWorld.ts";
 
 const NEW = "0.2.0";
 const RESULT = "/run/edso-update/result.json";
 const OTHER = ARCHITECTURE === "arm64" ? "amd64" : "arm64";
-/** This package holds dpkg's lock while it is being configured. */
-const SLOW_PACKAGE = `set -e
-mkdir -p /root/slow/DEBIAN
-printf 'Package: slow\\nVersion: 1\\nArchitecture: all\\nMaintainer: a <a@b.example>\\nDescription: slow\\n' >/root/slow/DEBIAN/control
-printf '#!/bin/sh\\necho configuring\\nsleep 60\\n' >/root/slow/DEBIAN/postinst
-chmod 755 /root/slow/DEBIAN/postinst
-dpkg-deb --build /root/slow /root/slow.deb >/dev/null
-exec dpkg --install /root/slow.deb`;
 
 const test = suite("edso update");
 const world = await UpdateWorld.start();
@@ -233,13 +225,31 @@ async function declareObstacles(world: UpdateWorld): Promise<void> {
     assert.equal([withoutKey.code, withBadKey.code], ["UPDATE_NO_KEYS", "UPDATE_KEY_FILE"]);
   });
 
-  test("nothing changes while another program installs packages, or another update runs", async () => {
-    const slow = system.spawn("sh", "-c", SLOW_PACKAGE);
-    for await (const text of slow.stdout ?? []) if (String(text).includes("configuring")) break;
-    await refused(world, "UPDATE_DPKG_LOCKED", good);
-    process.kill(-(slow.pid ?? 0), "SIGKILL");
+  test("an update and a rollback wait for another program that installs packages", async () => {
+    await world.put(BUNDLE, good);
+    assert.is(await world.runBesideDpkg(...UPDATER, "--unattended", BUNDLE), 0);
+    await world.checkFiles(NEW);
+
+    await world.put("/var/lib/edso-update/former.deb", await readFile(await world.build(OLD, "sound")));
+    await world.put("/var/lib/edso-update/next.deb", await readFile(await world.build(NEW, "sound")));
+    await world.put("/var/lib/edso-update/trial.json", "{}");
+    assert.is(await world.runBesideDpkg(...WAY_BACK), 0);
+    await world.checkFiles(OLD);
+  });
+
+  test("a lock that stays held changes nothing, and does not count against the version", async () => {
+    const release = await world.holdDpkgLock();
+    const { out } = await system.run("env", "LOCK_WAIT_SECONDS=0", ...UPDATER, "--unattended", BUNDLE);
+    await release();
+    assert.is(resultIn(out, ["refused"])?.code, "UPDATE_DPKG_LOCKED");
+    await world.checkFiles(OLD);
+    assert.is((await world.update(good, "--unattended")).state, "updated");
+    await world.install();
+  });
+
+  test("nothing changes while another update runs", async () => {
     const locked = system.spawn("flock", "/run/edso-update/lock", "sh", "-c", "echo held; sleep 60");
-    await once(locked.stdout ?? slow, "data");
+    await once(locked.stdout ?? locked, "data");
     assert.is((await system.run(...UPDATER, "x")).exit, 75);
     assert.is(resultIn((await system.run(...UPDATER, "--requested")).out, ["refused"])?.code, "UPDATE_BUSY");
     process.kill(-(locked.pid ?? 0), "SIGKILL");

@@ -1,9 +1,11 @@
 /** A system with a small edso package installed, and the operations that tests perform on it. */
 import { createPublicKey, generateKeyPairSync, type KeyObject } from "node:crypto";
+import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Readable } from "node:stream";
 import * as assert from "uvu/assert";
 import { statusAt } from "../../support/fakes/fakeAgentView.ts";
 import {
@@ -25,6 +27,17 @@ export const WAY_BACK = asUnit("edso-return.service", "/usr/lib/edso/libexec/ret
 export const BUNDLE = "/root/edso.edso-update";
 const PACKAGE = "/root/edso.deb";
 const SHOWN = ["Version", "db:Status-Status"].map((field) => `\${${field}}`).join(" ");
+
+/** dpkg holds its lock while it configures this package, which ends when something is written to the pipe. */
+const SLOW_PACKAGE = `set -e
+mkdir -p /root/slow/DEBIAN
+rm -f /root/pipe
+mkfifo /root/pipe
+printf 'Package: slow\\nVersion: 1\\nArchitecture: all\\nMaintainer: a <a@b.example>\\nDescription: slow\\n' >/root/slow/DEBIAN/control
+printf '#!/bin/sh\\necho configuring\\ncat /root/pipe\\n' >/root/slow/DEBIAN/postinst
+chmod 755 /root/slow/DEBIAN/postinst
+dpkg-deb --build /root/slow /root/slow.deb >/dev/null
+exec dpkg --install /root/slow.deb`;
 
 /** What `edso update` printed, and its exit code. */
 export type Updated = {
@@ -100,6 +113,32 @@ export class UpdateWorld {
     return { exit, error, ...JSON.parse(out) };
   }
 
+  /** Lets the real dpkg hold its lock, and returns a function that lets it finish. */
+  async holdDpkgLock(): Promise<() => Promise<void>> {
+    const slow = this.system.spawn("sh", "-c", SLOW_PACKAGE);
+    const ended = once(slow, "close");
+    await Promise.race([ended, printed(slow.stdout, /configuring/)]);
+    assert.is(slow.exitCode, null, "dpkg holds its lock");
+    return async () => {
+      await this.system.run("sh", "-c", ": >/root/pipe");
+      await ended;
+    };
+  }
+
+  /** Runs a command while dpkg holds its lock, which ends once the command says that it waits. Returns its status. */
+  async runBesideDpkg(...command: readonly string[]): Promise<number | null> {
+    const release = await this.holdDpkgLock();
+    const child = this.system.spawn(...command);
+    const ended = once(child, "close");
+    child.stdout?.resume();
+    await Promise.race([ended, printed(child.stderr, /waiting for another program/i)]);
+    const hasWaited = child.exitCode === null;
+    await release();
+    const [exit] = await ended;
+    assert.ok(hasWaited, `${command.at(-1)} waits for the lock`);
+    return exit;
+  }
+
   /** Returns the world-readable result of the last update. */
   async result(): Promise<Updated> {
     return JSON.parse(await this.read("/run/edso-update/result.json"));
@@ -124,6 +163,16 @@ export class UpdateWorld {
       [],
     );
   }
+}
+
+function printed(stream: Readable | null, text: RegExp): Promise<void> {
+  let all = "";
+  return new Promise((resolve) => {
+    stream?.on("data", (chunk) => {
+      all += chunk;
+      if (text.test(all)) resolve();
+    });
+  });
 }
 
 function asUnit(unit: string, program: string): readonly string[] {
