@@ -49,6 +49,8 @@ read_options() {
     --url)
       case $2 in
       *[!!-~]* | *[\"\'\\]*) fail 64 'The update address must not contain spaces, quotes or backslashes.' ;;
+      *[/.]example.org/* | *[/.]example.com/* | *[/.]example.net/*)
+        fail 64 'This update address is only an example. Give that of your own web server.' ;;
       http://?* | https://?*) url=$2 ;;
       *) fail 64 'The update address must begin with https:// or http://.' ;;
       esac

@@ -3,6 +3,7 @@ import "../launch/requireNode.js";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { runProgram, usageError } from "../deployError.ts";
+import { isExampleUrl } from "../firstBoot/values.ts";
 import { type CardPackage, DEFAULT_FOLDER, readCardPackage } from "../installer/installerFolder.ts";
 import { refuseKeptOptions } from "../installer/keptOptions.ts";
 import { BOARD_NAMES, rtcOf } from "./bootSettings.ts";
@@ -19,6 +20,10 @@ await runProgram(async () => {
   const isNameTaken = keepLabel(folder, card, Date.now());
   console.log(summaryOf(card, deb, folder));
   for (const warning of card.warnings) console.error(warning);
+  if (isExampleUrl(deb.updateUrl ?? ""))
+    console.error(
+      "Warning: the update URL is only an example. Correct it with `npm run package -- --url URL`,\nand prepare the card again.",
+    );
   if (isNameTaken)
     console.error(
       `Warning: another card is also called ${card.hostName}, and each gateway needs its own name.\n` +

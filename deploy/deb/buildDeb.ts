@@ -36,6 +36,8 @@ export const ANY_NODE = /^#!.*/;
 export type DebRequest = PackageRequest & {
   /** The public keys that a gateway with this package accepts updates from. By default there are none. */
   readonly trust?: readonly KeyObject[];
+  /** The update URL that the package gives a gateway, or `none`. By default the gateway keeps its own. */
+  readonly updateUrl?: string | undefined;
 };
 
 /**
@@ -62,6 +64,7 @@ export function buildDeb(request: DebRequest): Promise<BuiltDeb> {
     await putPrograms(tree, release.version);
     await putManuals(tree, join(ROOT, "dist/edso.js"), join(scratch, "man"));
     for (const key of request.trust ?? []) await tree.put(`${PACKAGED_KEYS}/${keyId(key)}.pub`, pemOf(key));
+    if (request.updateUrl !== undefined) await tree.put(`${HOME}/update-url`, `${request.updateUrl}\n`);
     for (const { from, to, mode } of systemFiles(ROOT))
       await tree.put(to, sourceText(join(ROOT, from)), mode);
     const described = [...native, ...(await packagesInRootPrograms(ROOT))];

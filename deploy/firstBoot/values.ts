@@ -31,6 +31,8 @@ const NONE = "none";
  * reads the URL from.
  */
 const WEB_ADDRESS = /^https?:\/\/[\w.~:/?@!&()*+,;=%[\]-]{1,500}$/i;
+/** @source RFC 2606, sections 2 and 3 */
+const EXAMPLE_HOST = /(^|\.)example(\.(com|net|org))?\.?$/;
 /** @source IEEE 802.11-2020, 9.4.2.2 */
 const MAX_SSID_BYTES = 32;
 /**
@@ -204,9 +206,19 @@ export const serial: Reader<string> = (text) =>
         "enter it as it is printed on the meter's label, without spaces",
       );
 
+/** Returns true for a URL whose host is reserved for documentation, as in the manual's commands. */
+export function isExampleUrl(text: string): boolean {
+  return URL.canParse(text) && EXAMPLE_HOST.test(new URL(text).hostname);
+}
+
 /** Validates the update URL. The value is null for `none`, which disables automatic updates. */
 export const updateUrl: Reader<string | null> = (text) => {
   if (text.toLowerCase() === NONE) return { value: null };
+  if (isExampleUrl(text))
+    return invalid(
+      "this URL is only an example",
+      'copy the URL from the publisher of your releases, or write "none"',
+    );
   if (WEB_ADDRESS.test(text) && URL.canParse(text)) return { value: text };
   return invalid(
     "this is not a valid http or https URL",

@@ -15,6 +15,7 @@ import { isSameBuild } from "./acceptance.ts";
 import { type BuildRecord, DEFAULT_FOLDER, RECORD, VERSION } from "./installerFolder.ts";
 import { refuseKeptOptions } from "./keptOptions.ts";
 import { keyFiles, publicKeys } from "./keys.ts";
+import { carriedUrl } from "./updateUrl.ts";
 
 /** Matches the temporary files that an interrupted write leaves in the folder. One may be a copy of a key. */
 const LEFT_OVER = /^((update|reserve)-key\.|edso_|builds\.).*\.\d+-\d+\.new$/;
@@ -62,7 +63,7 @@ export async function buildInFolder(folder: string, version: string, record: Bui
   console.log(`Building edso ${version} for the Raspberry Pi. This takes a minute or two.`);
   await bundlePrograms();
   const request = { architecture: "arm64", compression: "gzip", epochSeconds, version, trust } as const;
-  const { path, bytes, sha256 } = await buildDeb({ ...request, out: folder });
+  const { path, bytes, sha256 } = await buildDeb({ ...request, updateUrl: carriedUrl(record), out: folder });
   const build = { version, bytes, sha256, keyIds: trust.map(keyId) };
   const builds = [...record.builds.filter((earlier) => !isSameBuild(earlier, build)), build];
   await replaceDurably(join(folder, RECORD), `${JSON.stringify({ ...record, builds }, null, 2)}\n`);

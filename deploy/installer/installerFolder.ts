@@ -28,6 +28,8 @@ export type Build = {
 /** The contents of {@link RECORD}. */
 export type BuildRecord = {
   readonly updateUrl: string | null;
+  /** The URLs of earlier builds, which gateways may still check. */
+  readonly formerUrls?: readonly string[];
   /** The latest build is the last. Gateways may still run any of the others. */
   readonly builds: readonly Build[];
 };
@@ -70,8 +72,9 @@ export function readRecord(folder: string): BuildRecord {
     const text = textIfAny(path);
     if (text === undefined) return { updateUrl: null, builds: [] };
     const record: BuildRecord = JSON.parse(text);
-    const { updateUrl, builds } = record;
-    if ((updateUrl === null || typeof updateUrl === "string") && builds.every(isBuild)) return record;
+    const { updateUrl, formerUrls = [], builds } = record;
+    const urls = updateUrl === null ? formerUrls : [updateUrl, ...formerUrls];
+    if (urls.every((url) => typeof url === "string") && builds.every(isBuild)) return record;
     throw new Error("it is not a list of builds");
   } catch (error) {
     const { message } = error as Error;

@@ -2,20 +2,20 @@
 import "../launch/requireNode.js";
 import { CODES } from "../../agent/codes/codes.ts";
 import manifest from "../../package.json" with { type: "json" };
-import { DeployError, usageError } from "../deployError.ts";
-import { updateUrl } from "../firstBoot/values.ts";
+import { DeployError } from "../deployError.ts";
 import { olderWarning } from "./acceptance.ts";
 import { buildInFolder, printKeyAdvice, runInFolder, validVersion } from "./installerCommand.ts";
 import { readRecord } from "./installerFolder.ts";
 import { absentKeys, completeKeys } from "./keys.ts";
 import { ownSource } from "./passphrase.ts";
+import { withUpdateUrl } from "./updateUrl.ts";
 
 const USAGE = "npm run package -- [--folder DIR] [--url URL|none]";
 
 await runInFolder(USAGE, ["url"], async (folder, { url }) => {
   const version = validVersion(manifest.version, USAGE);
   const earlier = readRecord(folder);
-  const record = url === undefined ? earlier : { ...earlier, updateUrl: urlOf(url) };
+  const record = withUpdateUrl(earlier, url, USAGE);
   const [absent] = absentKeys(folder);
   // Only a signed update can give a new key to the gateways that exist.
   if (absent !== undefined && record.builds.length > 0) {
@@ -29,15 +29,13 @@ await runInFolder(USAGE, ["url"], async (folder, { url }) => {
   await buildInFolder(folder, version, record);
   const warning = olderWarning(version, record.builds);
   if (warning !== null) console.error(warning);
+  if (earlier.builds.length > 0 && record.updateUrl !== earlier.updateUrl)
+    console.log(
+      "Existing gateways keep their update URL until they install a newer version from\n`npm run sign`.\n",
+    );
   if (record.updateUrl !== null)
     console.log(
       "Run `npm run sign`, and publish its file at the update URL. Until then, the\ngateways report a failed download every day.\n",
     );
   printKeyAdvice(folder);
 });
-
-function urlOf(text: string): string | null {
-  const read = updateUrl(text);
-  if ("value" in read) return read.value;
-  throw usageError("--url needs an http or https URL without spaces or quotes, or none", USAGE);
-}

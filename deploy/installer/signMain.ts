@@ -12,13 +12,14 @@ import { buildInFolder, printKeyAdvice, runInFolder, validVersion } from "./inst
 import { noPackage, readRecord } from "./installerFolder.ts";
 import { completeKeys, keyFiles, openKey, publicKeys } from "./keys.ts";
 import { ownSource, passphraseOf } from "./passphrase.ts";
+import { publishingAdvice, withUpdateUrl } from "./updateUrl.ts";
 
-const USAGE = "npm run sign -- [--folder DIR] [--key-file FILE] [--version VERSION]";
+const USAGE = "npm run sign -- [--folder DIR] [--key-file FILE] [--version VERSION] [--url URL|none]";
 
-await runInFolder(USAGE, ["key-file", "version"], async (folder, flags) => {
+await runInFolder(USAGE, ["key-file", "version", "url"], async (folder, flags) => {
   const version = validVersion(flags.version ?? manifest.version, USAGE);
   requireOwnRelease(version, manifest.version, USAGE);
-  const record = readRecord(folder);
+  const record = withUpdateUrl(readRecord(folder), flags.url, USAGE);
   const isChosen = flags["key-file"] !== undefined;
   if (record.builds.length === 0 && !isChosen) throw noPackage(folder);
   const path = flags["key-file"] ?? updateKeyIn(folder);
@@ -32,8 +33,7 @@ await runInFolder(USAGE, ["key-file", "version"], async (folder, flags) => {
   const bundle = await bundleDeb(await buildInFolder(folder, version, record), key);
   console.log(`Signed ${bundle}
 Install this file on one gateway at a time, in Settings > Updates.`);
-  if (record.updateUrl !== null)
-    console.log("Or publish it at the update URL, which each gateway checks once a day.");
+  for (const line of publishingAdvice(record)) console.log(line);
   if (record.builds.some((build) => build.version === version))
     console.log(`Gateways that already run ${version} will not install it. For them, use --version.`);
   console.log(`New cards now get version ${version}.`);

@@ -45,7 +45,7 @@ const TOOLS = [
 ];
 const PAIR = generateKeyPairSync("ed25519");
 const PUBLIC_KEY = String(PAIR.publicKey.export({ type: "spki", format: "pem" }));
-const URL = "https://example.org/edso_arm64.edso-update?a=1&b=$2";
+const URL = "https://updates.test/edso_arm64.edso-update?a=1&b=$2";
 
 function withMemory(kibibytes: number): string {
   return `echo 'MemTotal:  ${kibibytes} kB' | /usr/bin/awk "$1"`;
@@ -103,6 +103,7 @@ for (const [args, status, message] of [
   [["--trust", "missing.pub"], 66, "cannot be read"],
   [["--trust", "private.pem"], 65, "is not an ed25519 public key"],
   [["--url", URL], 64, "needs a key"],
+  [["--url", "https://example.org/edso"], 64, "only an example"],
   [["--url", "example.org/edso"], 64, "must begin with"],
   [["--url", `${URL}\nNODE_OPTIONS=x`], 64, "must not contain"],
 ] as const)

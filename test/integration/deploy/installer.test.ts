@@ -28,7 +28,8 @@ import { leaveOut } from "../../support/runner/leaveOut.ts";
 
 const ROOT = resolve(import.meta.dirname, "../../..");
 const PASSPHRASE = "teapot violin harbour moss";
-const UPDATE_URL = "https://example.org/edso_arm64.edso-update";
+const UPDATE_URL = "https://updates.test/edso_arm64.edso-update";
+const MOVED_URL = "https://moved.test/edso_arm64.edso-update";
 const NEWER = `${manifest.version}.1`;
 
 const home = mkdtempSync(join(tmpdir(), "edso-installer-test-"));
@@ -56,11 +57,13 @@ function assertRefused(code: string, ...command: Parameters<typeof npm>): void {
 const keysInFolder = () => ["update", "reserve"].map((kind) => publicKey(join(folder, `${kind}-key.pub`)));
 
 /** Checks the package for new cards with dpkg-deb. */
-async function assertCardPackage(version: string): Promise<void> {
+async function assertCardPackage(version: string, url = UPDATE_URL): Promise<void> {
   const card = await readCardPackage(folder);
-  assert.equal([card.version, card.updateUrl, card.keyIds], [version, UPDATE_URL, keysInFolder().map(keyId)]);
+  assert.equal([card.version, card.updateUrl, card.keyIds], [version, url, keysInFolder().map(keyId)]);
   const fields = await runTool("dpkg-deb", ["--field", card.path, "Version", "Architecture"]);
   assert.is(fields, `Version: ${version}\nArchitecture: arm64\n`);
+  const carried = 'dpkg-deb --fsys-tarfile "$0" | tar --extract --to-stdout ./usr/lib/edso/update-url';
+  assert.is(await runTool("sh", ["-c", carried, card.path]), `${url}\n`);
   const listed = await runTool("dpkg-deb", ["--contents", card.path]);
   assert.equal(listed.match(new RegExp(`(?<=${PACKAGED_KEYS}/)\\w+(?=\\.pub)`, "g")), card.keyIds.toSorted());
 }
@@ -70,7 +73,8 @@ const test = suite("the installer's commands");
 test.after(() => rmSync(home, { recursive: true, force: true }));
 
 test("refuse bad input before they create anything", () => {
-  assertRefused("DEPLOY_USAGE", "package", ["--url", "https://example.org/a b"]);
+  assertRefused("DEPLOY_USAGE", "package", ["--url", "https://updates.test/a b"]);
+  assertRefused("DEPLOY_USAGE", "package", ["--url", "https://example.org/edso_arm64.edso-update"]);
   assertRefused("DEPLOY_USAGE", "sign", ["--version", "../1.0.0"]);
   assertRefused("RELEASE_KEY_IN_REPOSITORY", "package", ["--folder", "..keys/new"]);
   assertRefused("INSTALLER_FOLDER", "package", ["--folder", join(bin, "sh")]);
@@ -108,16 +112,24 @@ test("signing refuses an update that gateways would not accept, before the build
   assertRefused("INSTALLER_KEY_NOT_TRUSTED", "sign", ["--version", NEWER]);
 });
 
-test("the reserve key signs an update that replaces a lost update key", async () => {
+test("the reserve key signs an update that replaces a lost update key and the update URL", async () => {
   const trusted = keysInFolder();
   rmSync(join(folder, "update-key.pem"));
   assertRefused("INSTALLER_KEY_MISSING", "sign", ["--version", NEWER]);
   rmSync(join(folder, "update-key.pub"));
   assertRefused("INSTALLER_KEY_MISSING", "package", []);
-  const { status, stderr } = npm("sign", ["--version", NEWER, "--key-file", reserve]);
+  const { status, stdout, stderr } = npm("sign", [
+    "--version",
+    NEWER,
+    "--key-file",
+    reserve,
+    "--url",
+    MOVED_URL,
+  ]);
   assert.is(status, 0, stderr);
   assert.match(stderr, "Creating a new update key in");
-  await assertCardPackage(NEWER);
+  assert.match(stdout, `If gateways still check ${UPDATE_URL}, also publish it there.`);
+  await assertCardPackage(NEWER, MOVED_URL);
   const card = await readCardPackage(folder);
   assert.equal(
     trusted.map((key) => card.keyIds.includes(keyId(key))),

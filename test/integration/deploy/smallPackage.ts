@@ -44,6 +44,8 @@ export type SmallPackage = {
   readonly trust: readonly KeyObject[];
   /** The default is edso. */
   readonly name?: string;
+  /** The update URL that the package carries. */
+  readonly updateUrl?: string;
   /** Lines at the end of its postinst. */
   readonly afterInstall?: string;
 };
@@ -58,6 +60,7 @@ export async function buildSmallPackage(folder: string, wanted: SmallPackage): P
   await tree.put("usr/share/doc/edso/README.md", "# edso\n");
   await tree.put("usr/lib/edso/package.json", '{ "type": "module" }\n');
   await tree.put("usr/lib/edso/update.js", await readFile(join(ROOT, "dist/update.js")));
+  if (wanted.updateUrl !== undefined) await tree.put("usr/lib/edso/update-url", `${wanted.updateUrl}\n`);
   for (const script of await readdir(LIBEXEC))
     await tree.put(`usr/lib/edso/libexec/${script}`, await readFile(join(LIBEXEC, script)), PROGRAM);
   for (let index = 0; index < FILLERS; index++)

@@ -23,6 +23,7 @@ else {
   declareWebUi(world);
   declareWarnings(world);
   declarePostponements(world);
+  declareUpdateUrls(world);
   await declareRefusals(world);
   await declareObstacles(world);
   declareBrokenSystems(world);
@@ -161,6 +162,45 @@ function declarePostponements(world: UpdateWorld): void {
     await world.system.run("rm", STATUS_FILE);
     await world.install();
     assert.equal(states, ["skipped", "skipped", "skipped", "updated"]);
+  });
+}
+
+function declareUpdateUrls(world: UpdateWorld): void {
+  const { system, keys } = world;
+  const settings = "/etc/edso/update.conf";
+  const timer = (action: string) => system.run("systemctl", "--root=/", action, "edso-update.timer");
+  const state = async () => [
+    system.has(settings) ? (await world.read(settings)).trim().replace("EDSO_UPDATE_URL=", "") : null,
+    (await timer("is-enabled")).out.trim(),
+  ];
+  const updateTo = async (version: string, updateUrl: string) => {
+    const ended = await world.update(
+      await bundleOf(await world.build(version, "sound", { updateUrl }), keys[0]),
+    );
+    assert.is(ended.state, "updated", ended.error);
+    return state();
+  };
+
+  test("a signed update sets, changes and removes the update URL, and keeps the administrator's later choice", async () => {
+    assert.equal(await updateTo("0.6.0", "https://first.test/a?b&c"), [
+      "https://first.test/a?b&c",
+      "enabled",
+    ]);
+
+    await world.put(settings, "EDSO_UPDATE_URL=https://own.test/\n");
+    await timer("disable");
+    assert.equal(await updateTo("0.6.1", "https://first.test/a?b&c"), ["https://own.test/", "disabled"]);
+    assert.equal(await updateTo("0.6.2", "https://second.test/"), ["https://second.test/", "disabled"]);
+    assert.equal(await updateTo("0.6.3", "none"), [null, "disabled"]);
+  });
+
+  test("no package gives an update URL to a household that has removed its installer's keys", async () => {
+    await mkdir(system.path("/etc/edso/update-keys"));
+    await world.put("/etc/edso/update-keys/removed.pub", "The keys were removed by the household.\n");
+    await world.install(await world.build("0.6.4", "sound", { updateUrl: "https://third.test/" }));
+    await system.run("rm", "-r", "/etc/edso/update-keys");
+    assert.equal(await state(), [null, "disabled"]);
+    await world.install();
   });
 }
 
