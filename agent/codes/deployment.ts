@@ -63,6 +63,7 @@ export const DEPLOYMENT = {
   UPDATE_OTHER_ARCHITECTURE: { exit: 65, what: "the update is for a different architecture", next: "use the file for this computer's architecture" },
   UPDATE_OTHER_PACKAGE: { exit: 65, what: "the update is for a different package", next: "specify an update file from an edso release" },
   UPDATE_SYSTEM_FAILED: { exit: 70, what: "the operating system's updates have failed for two days", next: "check the gateway's internet connection, date and free space; `journalctl -u edso-system-update` shows the reason" },
+  UPDATE_SYSTEM_UNDONE: { exit: 70, what: "an update of the operating system failed its trial, and was undone", next: "tell your installer; the gateway skips these versions for a week, and `journalctl -u edso-system-update` shows the details" },
   UPDATE_TAMPERED: { exit: 65, what: "the update file does not match its signature", next: "download it again from where the release is published; nothing was installed" },
   UPDATE_UNHEALTHY: { exit: 70, what: "the new version failed its health check", next: REPORT_TO_PUBLISHER },
   UPDATE_UNSIGNED: { exit: 65, what: "the update is not signed by a key that this gateway trusts", next: "download it from where the release is published; if the signing key has changed, first install the release that introduced the new key (see docs/contributing/release.md)" },

@@ -227,11 +227,12 @@ function choicesOf({ dataDirectory, surplus }: Config) {
 
 /** Returns what the agent is told about its installation. */
 function reportsOf({ clock, dataDirectory }: Config) {
-  const { isProved, last, systemFailure } = updateReport();
+  const { isProved, last, systemFailure, systemUndone } = updateReport();
   return {
     isUpdateProved: isProved,
     lastUpdate: last,
     systemUpdateFailure: systemFailure,
+    undoneSystemUpdate: systemUndone,
     isClockAssumed: clock.trust === "assume",
     keepsCommunity: () => keepsCommunity(dataDirectory),
     leastKeptDays: () => leastKeptDaysIn(dataDirectory),

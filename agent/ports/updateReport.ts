@@ -21,12 +21,17 @@ export type LastUpdate = {
 /** Why the operating system's unattended update has failed. */
 export type SystemUpdateFailure = Pick<LastUpdate, "what" | "why" | "next">;
 
+/** An update of the operating system that failed its trial. */
+export type UndoneSystemUpdate = Pick<LastUpdate, "at" | "what" | "why" | "next">;
+
 /** The information that the updater leaves for the agent. */
 export interface UpdateReport {
   /** Returns the last update, or null if there was none. */
   last(): Promise<LastUpdate | null>;
   /** Returns null unless the operating system's last update has failed. */
   systemFailure(): Promise<SystemUpdateFailure | null>;
+  /** Returns the update of the operating system that was undone, until a later one has passed its trial. */
+  systemUndone(): Promise<UndoneSystemUpdate | null>;
   /**
    * Returns false while this version is on trial. Check it before storing anything in a new format for the
    * first time. During the trial the previous version may be restored, and it must be able to read everything

@@ -1,6 +1,6 @@
 /** Asks the system's updater for an update. The updater runs as root and checks the signature itself. */
 
-import type { LastUpdate } from "./updateReport.ts";
+import type { LastUpdate, UndoneSystemUpdate } from "./updateReport.ts";
 
 /** `current` means that the version was already installed. */
 export type UpdateOutcome = Omit<LastUpdate, "state"> & { readonly state: LastUpdate["state"] | "current" };
@@ -28,6 +28,8 @@ export interface Updater {
   /** Returns the step of the running update, if there is one. */
   step(): Promise<"preparing" | "on-trial" | null>;
   last(): Promise<LastUpdate | null>;
+  /** Returns the update of the operating system that was undone, if it is still reported. */
+  systemUndone(): Promise<UndoneSystemUpdate | null>;
   /** @param source a URL, `configured`, or `file` if the bytes follow */
   open(source: string): UpdateConnection;
 }

@@ -144,6 +144,8 @@ export type AgentModules = OpenRecords &
     readonly lastUpdate?: UpdateReport["last"];
     /** Returns why the operating system's last update failed. Absent if there is no updater. */
     readonly systemUpdateFailure?: UpdateReport["systemFailure"];
+    /** Returns the update of the operating system that was undone. Absent if there is no updater. */
+    readonly undoneSystemUpdate?: UpdateReport["systemUndone"];
     /** Returns false while the computer has no network address. Absent if the gateway needs none. */
     readonly hasNetwork?: () => boolean;
     readonly random: Random;

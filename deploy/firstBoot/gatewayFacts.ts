@@ -22,7 +22,7 @@ import type { GatewayFacts } from "./statusText.ts";
 
 const UPDATE = "run/edso-update";
 /** @source deploy/deb/files/libexec/system-update */
-const SYSTEM_UPDATE = `${UPDATE}/system.json`;
+const SYSTEM_UPDATE_REPORTS = [`${UPDATE}/system-undone.json`, `${UPDATE}/system.json`];
 const STOPPED: Problem = {
   what: "The agent is not running.",
   why: "its meters are not being read",
@@ -68,7 +68,7 @@ export async function gatewayFacts(root: string, network: NetworkState | null): 
       ...(model === undefined ? [] : [model]),
       ...problems,
       ...(isStopped && network !== null ? [STOPPED] : faults),
-      ...systemUpdateProblems(root),
+      ...SYSTEM_UPDATE_REPORTS.flatMap((report) => systemUpdateProblems(join(root, report))),
     ],
     system: isEvaluationImage(root) ? image : "package",
     household,
@@ -104,10 +104,10 @@ function placeOnNetwork(
   };
 }
 
-/** Returns why the last update of the operating system has failed, which is how a missing internet connection shows. */
-function systemUpdateProblems(root: string): readonly Problem[] {
+/** Returns why an update of the operating system has failed or was undone. A missing internet connection shows so. */
+function systemUpdateProblems(path: string): readonly Problem[] {
   try {
-    const { what, why, next } = JSON.parse(textIfAny(join(root, SYSTEM_UPDATE)) ?? "{}");
+    const { what, why, next } = JSON.parse(textIfAny(path) ?? "{}");
     return typeof what === "string" ? [{ what, why: String(why), next: String(next) }] : [];
   } catch {
     return [];

@@ -4,10 +4,11 @@
  */
 
 import { CODES } from "../../agent/codes/codes.ts";
+import { noteNeighbours, systemPostponement } from "./lostNeighbours.ts";
 import { agentStatus } from "./probes.ts";
 import { resultOf } from "./result.ts";
 import { bytesOf } from "./source.ts";
-import { msUntilTurn, postponement } from "./turns.ts";
+import { msUntilTurn } from "./turns.ts";
 import { update } from "./update.ts";
 import { exitOf } from "./updateError.ts";
 import { UPDATE_PATHS } from "./updatePaths.ts";
@@ -19,7 +20,12 @@ const UNATTENDED = "--unattended";
 const REQUESTED = "--requested";
 /** With this argument, the program only prints the seconds until this gateway's turn. */
 const TURN = "--turn";
-/** With this argument, it only prints why the system's restart is postponed, or an empty line if it is not. */
+/**
+ * With this argument after {@link TURN}, it notes who is offline instead. Release 0.4.0, which a rollback may restore
+ * while the caller waits, would take any other first argument for an update file.
+ */
+const NOTE = "--note-neighbours";
+/** With this argument, it only prints why the system's update or restart is postponed, or an empty line if it is not. */
 const POSTPONE = "--postpone-restart";
 
 // The user may close the terminal. The update must continue and store its result regardless.
@@ -27,9 +33,11 @@ for (const signal of ["SIGHUP", "SIGINT", "SIGPIPE"] as const) process.on(signal
 for (const stream of [process.stdout, process.stderr]) stream.on("error", () => {});
 
 const args = process.argv.slice(2);
-if (args[0] === TURN) console.log(Math.ceil(msUntilTurn(await agentStatus(), Date.now()) / 1000));
+if (args[0] === TURN && args[1] === NOTE)
+  await noteNeighbours(await agentStatus(), UPDATE_PATHS.absences, Date.now());
+else if (args[0] === TURN) console.log(Math.ceil(msUntilTurn(await agentStatus(), Date.now()) / 1000));
 else if (args[0] === POSTPONE)
-  console.log((await postponement(await agentStatus(), UPDATE_PATHS.postponedRestart, "system")) ?? "");
+  console.log((await systemPostponement(await agentStatus(), UPDATE_PATHS.absences, Date.now())) ?? "");
 else await runUpdate();
 
 async function runUpdate(): Promise<void> {

@@ -32,10 +32,10 @@ export function msUntilTurn(street: Street | null, nowMs: number): number {
 }
 
 /**
- * Returns why a restart has to wait for another day, or null if it may take place now.
+ * Returns why an update of edso has to wait for another day, or null if it may take place now.
  *
  * @param path the file that counts the postponements
- * @param subject what the restart would replace; the count begins again when it changes
+ * @param subject what the update would replace; the count begins again when it changes
  */
 export async function postponement(
   street: Street | null,

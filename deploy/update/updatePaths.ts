@@ -17,9 +17,10 @@ export const UPDATE_PATHS = {
   resultForAll: `${REPORT}/result.json`,
   /** A folder with the result of each version that failed its trial, under the name of that version. */
   rolledBack: `${HOME}/rolled-back`,
-  /** These count how often the automatic update, and the system's restart, have waited for other voters. */
+  /** Counts how often the automatic update has waited for other voters. */
   postponedUpdate: `${HOME}/postponed`,
-  postponedRestart: `${REPORT}/postponed`,
+  /** The neighbours' absences, for which the operating system's update waits. */
+  absences: `${HOME}/absences.json`,
   /**
    * Exists while a version is on trial. The agent checks for it before writing data that the previous version
    * cannot read.

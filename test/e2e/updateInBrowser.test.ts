@@ -105,6 +105,11 @@ function declare(world: UpdateWorld): void {
               ({ action }) => action === "update-requested",
             );
             assert.is(requests.length, 4);
+
+            const undone = { at: "2027-01-04T12:00:00Z", what: "An update was undone." };
+            await world.put("/run/edso-update/system-undone.json", JSON.stringify(undone));
+            await phone.sees("An update of the operating system was undone");
+            assert.equal(await pageFlaws(phone), []);
           },
         ).finally(() => Promise.all([browser.close(), server.close()]));
       }));

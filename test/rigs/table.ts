@@ -287,6 +287,13 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "load" },
   },
   {
+    name: "debian-13",
+    description: "runs the tests of the first start and of updates with Debian 13's dpkg and apt",
+    module: "rigs/debian13/run.ts",
+    needs: ["root", "mmdebstrap"],
+    short: { kind: "load" },
+  },
+  {
     name: "apt",
     description: "installs and upgrades the package from a signed APT repository",
     module: "rigs/apt/run.ts",

@@ -19,6 +19,7 @@ export function socketUpdater(root = "/"): Updater {
       return existsSync(join(root, "run/edso-update-request")) ? "preparing" : null;
     },
     last: report.last,
+    systemUndone: report.systemUndone,
     open: (source) => open(join(root, SOCKET), source),
   };
 }

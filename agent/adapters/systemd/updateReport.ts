@@ -26,6 +26,14 @@ export function updateReport(folder = FOLDER, root = "/"): UpdateReport {
       const what = field("what");
       return what ? { what, why: field("why"), next: field("next") } : null;
     },
+    systemUndone: async () => {
+      const field = fieldsIn(await textOf(join(folder, "system-undone.json")));
+      const at = field("at");
+      const what = field("what");
+      return at && what && !Number.isNaN(Date.parse(at))
+        ? { at, what, why: field("why"), next: field("next") }
+        : null;
+    },
     isProved: () =>
       stat(join(folder, "on-trial")).then(
         () => false,

@@ -3,6 +3,7 @@
  * nothing unverified is stored.
  */
 
+import type { UndoneSystemUpdate } from "../../ports/updateReport.ts";
 import type { UpdateConnection, UpdateOutcome, Updater, UpdateSetup } from "../../ports/updater.ts";
 import { AppError } from "../failures/appError.ts";
 
@@ -11,6 +12,7 @@ export type UpdatesView = {
   readonly setup: UpdateSetup | null;
   readonly step: Awaited<ReturnType<Updater["step"]>>;
   readonly last: UpdateOutcome | null;
+  readonly systemUndone: UndoneSystemUpdate | null;
 };
 
 export type FilePiece = {
@@ -50,7 +52,8 @@ export class RequestedUpdates {
     const stored = await this.#updater.last();
     const own = this.#outcome;
     const last = own === null || (stored !== null && stored.at > own.at) ? stored : own;
-    return { version: this.#version, setup: await this.#updater.setup(), step, last };
+    const systemUndone = await this.#updater.systemUndone();
+    return { version: this.#version, setup: await this.#updater.setup(), step, last, systemUndone };
   }
 
   /**

@@ -13,7 +13,6 @@ import { newestTariff } from "../../core/market/policy.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { Outbox } from "../../ports/outbox.ts";
-import type { LastUpdate, SystemUpdateFailure } from "../../ports/updateReport.ts";
 import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
 import { absenceFaults } from "../health/absenceFaults.ts";
 import { counterFaults, misplacedFault, unchangedNote } from "../health/counterFaults.ts";
@@ -23,13 +22,14 @@ import type { InstallationWatch } from "../health/installationWatch.ts";
 import { concernsSilentInverter, meterFaults } from "../health/meterFaults.ts";
 import { outboxFaults } from "../health/outboxFaults.ts";
 import { peerFaults } from "../health/peerFaults.ts";
-import { systemUpdateFaults } from "../health/systemUpdateFaults.ts";
+import { systemUpdateFaults, undoneUpdateFaults } from "../health/systemUpdateFaults.ts";
 import type { CounterChecks } from "../metering/counterChecks.ts";
 import type { MeterRecords } from "../metering/meterRecords.ts";
 import type { DisplayNameSharing } from "../network/displayNameSharing.ts";
 import type { RequestedRecovery } from "../recovery/requestedRecovery.ts";
 import type { Uploads } from "../region/onDemand.ts";
 import { admissionOf, withoutEffectsOfWaiting } from "./admissionNotices.ts";
+import type { UpdateResults } from "./followLastUpdate.ts";
 import { findingOf, type HomeFacts, judgeHomes } from "./homeViews.ts";
 import { type ShownMeterFacts, shownMeters } from "./meterViews.ts";
 import { type NoticeFacts, notices } from "./notices.ts";
@@ -50,8 +50,8 @@ export type FaultFacts = NoticeFacts &
     readonly meterRecords: Pick<MeterRecords, "unchanged">;
     readonly displayNames: Pick<DisplayNameSharing, "all"> & { street(): string | null };
     readonly hasNetwork?: () => boolean;
-    readonly update: { readonly last: LastUpdate | null; readonly system: SystemUpdateFailure | null };
     readonly treasurer: { readonly unconfirmed: MemberId | null; readonly asksToDeleteAccounts: boolean };
+    readonly update: UpdateResults;
     readonly recovery?: RequestedRecovery | null;
     readonly uploads: Pick<Uploads, "sender" | "note">;
   };
@@ -113,6 +113,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...(facts.treasurer.asksToDeleteAccounts ? [fault("TREASURER_FORMER", "warning")] : []),
     ...softwareFaults(facts),
     ...systemUpdateFaults(facts.update.system),
+    ...undoneUpdateFaults(facts.update.undone),
     ...regionFaults(facts),
     ...otherHomesFaults(facts),
   ]);

@@ -1,6 +1,11 @@
 /** Keeps the results of the updates current, so that their warnings begin and end even if nobody asks for the status. */
 import { onTick, type TickClock } from "../../base/ticks.ts";
-import type { LastUpdate, SystemUpdateFailure, UpdateReport } from "../../ports/updateReport.ts";
+import type {
+  LastUpdate,
+  SystemUpdateFailure,
+  UndoneSystemUpdate,
+  UpdateReport,
+} from "../../ports/updateReport.ts";
 import type { Closers } from "../base/closers.ts";
 
 const READ_EVERY_MS = 60_000;
@@ -8,22 +13,36 @@ const READ_EVERY_MS = 60_000;
 type UpdateSources = {
   readonly lastUpdate?: UpdateReport["last"];
   readonly systemUpdateFailure?: UpdateReport["systemFailure"];
+  readonly undoneSystemUpdate?: UpdateReport["systemUndone"];
   readonly clock: TickClock;
+};
+
+/** What the updaters have reported. */
+export type UpdateResults = {
+  readonly last: LastUpdate | null;
+  readonly system: SystemUpdateFailure | null;
+  readonly undone: UndoneSystemUpdate | null;
 };
 
 /** Returns an object whose fields are read again every minute. */
 export async function followLastUpdate(
-  { lastUpdate, systemUpdateFailure, clock }: UpdateSources,
+  { lastUpdate, systemUpdateFailure, undoneSystemUpdate, clock }: UpdateSources,
   closers: Pick<Closers, "push">,
-): Promise<{ last: LastUpdate | null; system: SystemUpdateFailure | null }> {
-  if (lastUpdate === undefined) return { last: null, system: null };
-  const update = { last: await lastUpdate(), system: (await systemUpdateFailure?.()) ?? null };
-  const read = async () => {
-    cancel = onTick(clock, READ_EVERY_MS, read);
-    update.last = await lastUpdate();
-    update.system = (await systemUpdateFailure?.()) ?? null;
+): Promise<UpdateResults> {
+  if (lastUpdate === undefined) return { last: null, system: null, undone: null };
+
+  const read = async (): Promise<UpdateResults> => ({
+    last: await lastUpdate(),
+    system: (await systemUpdateFailure?.()) ?? null,
+    undone: (await undoneSystemUpdate?.()) ?? null,
+  });
+  const update = await read();
+
+  const refresh = async () => {
+    cancel = onTick(clock, READ_EVERY_MS, refresh);
+    Object.assign(update, await read());
   };
-  let cancel = onTick(clock, READ_EVERY_MS, read);
+  let cancel = onTick(clock, READ_EVERY_MS, refresh);
   closers.push(async () => cancel());
   return update;
 }

@@ -4,6 +4,7 @@ import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { UpdatesView } from "../../app/update/requestedUpdates.ts";
+import type { UndoneSystemUpdate } from "../../ports/updateReport.ts";
 import type { UpdateOutcome, UpdateSetup } from "../../ports/updater.ts";
 import { type Answer, act, askHousehold, postFile } from "../gateway.ts";
 import { OwnerPage, type PageData } from "../ownerPage.tsx";
@@ -32,7 +33,7 @@ export function UpdatesPage(): VNode {
   );
 }
 
-function Updates({ value: { version, setup, step, last } }: PageData<UpdatesView>): VNode {
+function Updates({ value: { version, setup, step, last, systemUndone } }: PageData<UpdatesView>): VNode {
   const sent = useSignal<number | null>(null);
   const [firstVersion] = useState(version);
   // The gateway no longer serves the previous release's files, and an installer gets no event that says so.
@@ -51,6 +52,7 @@ function Updates({ value: { version, setup, step, last } }: PageData<UpdatesView
       <div role="status">
         {isRunning ? <Notice title={t.running} text={running} /> : last && <Outcome {...last} />}
       </div>
+      {systemUndone && <SystemUndone {...systemUndone} />}
       {setup === null && <p>{t.causes.UPDATE_NO_PACKAGE}</p>}
       {setup?.keys.length === 0 && <p>{t.causes.UPDATE_NO_KEYS}</p>}
       {setup !== null && setup.keys.length > 0 && (
@@ -71,6 +73,17 @@ function Outcome({ state, to, at, code, what, why, next }: UpdateOutcome): VNode
         <summary>{t.details}</summary>
         <p>{timeText(Date.parse(at))}</p>
         <ErrorCode code={code ?? "UNEXPECTED"} english={[what, why, next].filter(Boolean).join(" · ")} />
+      </details>
+    </Notice>
+  );
+}
+
+function SystemUndone({ at, what, why, next }: UndoneSystemUpdate): VNode {
+  return (
+    <Notice title={t.systemUndone} text={t.systemUndoneText(timeText(Date.parse(at)))}>
+      <details>
+        <summary>{t.details}</summary>
+        <ErrorCode code="UPDATE_SYSTEM_UNDONE" english={[what, why, next].filter(Boolean).join(" · ")} />
       </details>
     </Notice>
   );

@@ -10,12 +10,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 
 const SIZE_MIB = 512;
+/** The rig `debian-13` names the root of another system here. */
+const COPIED = process.env.EDSO_TEST_SYSTEM ?? "/";
 /** Node may be on a separate filesystem, which an overlay does not include. */
 export const NODE_IN_COPY = "/opt/edso-test-node";
 const MOUNT = `set -e
 mount -t tmpfs -o size=${SIZE_MIB}m tmpfs "$1"
 mkdir "$1/upper" "$1/work" "$1/root"
-mount -t overlay overlay -o "lowerdir=/,upperdir=$1/upper,workdir=$1/work" "$1/root"
+mount -t overlay overlay -o "lowerdir=$3,upperdir=$1/upper,workdir=$1/work" "$1/root"
 mount -t proc proc "$1/root/proc"
 mount -t tmpfs tmpfs "$1/root/run"
 mount --rbind /dev "$1/root/dev"
@@ -41,8 +43,8 @@ export class SystemCopy {
   static async start(): Promise<SystemCopy | string> {
     if (process.getuid?.() !== 0) return "mounting an overlay needs root";
     const folder = await mkdtemp(join(tmpdir(), "edso-system-"));
-    const args = ["--mount", "--propagation", "private", "sh", "-c", MOUNT, "sh", folder, process.execPath];
-    const holder = spawn("unshare", args, { stdio: ["pipe", "pipe", "pipe"] });
+    const args = ["--mount", "--propagation", "private", "sh", "-c", MOUNT, "sh", folder];
+    const holder = spawn("unshare", [...args, process.execPath, COPIED], { stdio: ["pipe", "pipe", "pipe"] });
     let why = "";
     holder.stderr.on("data", (text) => {
       why += text;

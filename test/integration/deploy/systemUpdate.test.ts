@@ -1,183 +1,114 @@
 /** The operating system's updates with the real apt and dpkg, in a copy of this machine's system. */
 import { once } from "node:events";
-import { readFile, stat, writeFile } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
-import { OLD, UpdateWorld } from "./updateWorld.ts";
+import { POWER_CUT, SystemWorld } from "./systemWorld.ts";
+import { OLD } from "./updateWorld.ts";
 
 const PROBLEM = "/run/edso-update/system.json";
-/** The script sees only its own processes. */
-const OWN_PROCESSES = ["unshare", "--pid", "--fork", "--mount-proc", "sh", "-c"];
-const SCRIPT = "/usr/lib/edso/libexec/system-update";
-/** apt knows only the repository in /srv/packages, and none of this machine's packages counts as unused. */
-const PREPARE = `set -e
-rm -rf /etc/apt/sources.list.d/* /var/lib/apt/lists/* /var/lib/apt/extended_states /etc/apt/apt.conf.d/*
-echo 'deb [trusted=yes] copy:/srv/packages ./' >/etc/apt/sources.list
-mkdir -p /srv/packages`;
-/** Arguments: the name, the version, a further line of `control`, and the text of `preinst`. */
-const PUBLISH = `set -e
-rm -rf /root/tree /srv/packages/"$1"_*
-mkdir -p /root/tree/DEBIAN /root/tree/usr/bin
-cp /usr/bin/tail "/root/tree/usr/bin/$1-$(echo "$2" | cut -c 1)"
-printf 'Package: %s\\nVersion: %s\\nArchitecture: all\\nMaintainer: a <a@b.example>\\nDescription: a\\n%s\\n' \\
-  "$1" "$2" "$3" >/root/tree/DEBIAN/control
-printf '#!/bin/sh\\n%s\\n' "$4" >/root/tree/DEBIAN/preinst
-chmod 755 /root/tree/DEBIAN/preinst
-dpkg-deb -Znone --build /root/tree /srv/packages
-cd /srv/packages
-for deb in *.deb; do
-  dpkg-deb --field "$deb" | grep .
-  printf 'Filename: ./%s\\nSize: %s\\nSHA256: %s\\n\\n' "$deb" "$(stat -c %s "$deb")" "$(sha256sum <"$deb" | cut -c 1-64)"
-done >Packages
-rm -f /var/lib/apt/lists/*Packages*`;
 
 const test = suite("updates of the operating system");
-const world = await UpdateWorld.start();
-if (typeof world === "string") leaveOut("updates of the operating system", world);
+const gateway = await SystemWorld.start();
+if (typeof gateway === "string") leaveOut("updates of the operating system", gateway);
 else {
-  test.before(() => prepare(world));
-  test.before.each(
-    async () => void (await sh(world, "rm -f /run/reboot-required /run/edso-update/postponed")),
-  );
-  test.after(() => world.stop());
-  declareUpdates(world);
-  declareRestarts(world);
-  declareFaults(world);
+  test.before(async () => {
+    for (const name of ["tool", "board"]) await gateway.install(name, "1");
+  });
+  test.after(() => gateway.world.stop());
+  declareUpdates(gateway);
+  declareFaults(gateway);
 }
 test.run();
 
-function declareUpdates(world: UpdateWorld): void {
-  test("a package is updated without a restart, but edso is not", async () => {
+function declareUpdates(gateway: SystemWorld): void {
+  const { world } = gateway;
+
+  test("a package is updated and kept after a restart, but edso is not updated", async () => {
     await world.put("/srv/packages/edso_9.deb", await readFile(await world.build("9", "sound")));
-    await publish(world, "tool", "2");
-    assert.equal(await run(world), { exit: 0, calls: ["sleep", "sleep"] });
-    assert.is(await versionOf(world, "tool"), "2");
+    await gateway.publish("tool", "2");
+    assert.equal(await gateway.night(), ["restart", "done"], gateway.output);
+    assert.is(await gateway.versionOf("tool"), "2");
     assert.is(await world.installed(), `${OLD} installed`);
-    assert.match(await sh(world, "apt-cache policy edso"), "Candidate: 9");
-    assert.equal(await run(world), { exit: 0, calls: [] });
+    assert.match(await gateway.sh("apt-cache policy edso"), "Candidate: 9");
+    assert.is(await gateway.sh("ls /var/lib/edso-update/system"), "");
+    assert.equal(await gateway.night(), ["done"]);
+    await gateway.sh("rm /srv/packages/edso_9.deb");
   });
 
   test("nothing is installed while an update of edso runs or waits for its rollback", async () => {
-    await publish(world, "tool", "3");
-    const locked = world.system.spawn(
-      "flock",
-      "/run/edso-update/lock",
-      "sh",
-      "-c",
-      "echo held; exec tail -f /dev/null",
-    );
+    await gateway.publish("tool", "3");
+    const hold = "echo held; exec tail -f /dev/null";
+    const locked = world.system.spawn("flock", "/run/edso-update/lock", "sh", "-c", hold);
     await once(locked.stdout ?? locked, "data");
-    const during = await run(world);
+    const during = await gateway.run();
     process.kill(-(locked.pid ?? 0), "SIGKILL");
     await world.put("/var/lib/edso-update/trial.json", "{}");
-    const after = await run(world);
-    await sh(world, "rm /var/lib/edso-update/trial.json");
-    assert.equal([during.exit, after.exit, await versionOf(world, "tool")], [1, 1, "2"]);
-    assert.is((await run(world)).exit, 0);
+    const after = await gateway.run();
+    await gateway.sh("rm /var/lib/edso-update/trial.json");
+    assert.equal([during, after, await gateway.versionOf("tool")], ["failure", "failure", "2"]);
+    assert.is(await gateway.run(), "restart");
     assert.not.ok(world.system.has(PROBLEM));
+    await gateway.boot();
+    await gateway.run();
+  });
+
+  test("a restart that another program asks for does not interrupt the trial of edso", async () => {
+    await gateway.sh("touch /run/reboot-required /var/lib/edso-update/trial.json");
+    const during = await gateway.run();
+    await gateway.sh("rm /var/lib/edso-update/trial.json");
+    assert.equal([during, ...(await gateway.night())], ["failure", "restart", "done"]);
   });
 }
 
-function declareRestarts(world: UpdateWorld): void {
-  test("a replaced program that is still running causes a restart", async () => {
-    await publish(world, "tool", "4");
-    const { calls } = await run(world, "tool-3 -f /dev/null &");
-    assert.equal(calls, ["sleep", "sleep", "sleep", "systemctl reboot"]);
-  });
-
-  test("a restart does not interrupt an update's trial", async () => {
-    await sh(world, "touch /run/reboot-required /var/lib/edso-update/trial.json");
-    const { calls } = await run(world);
-    await sh(world, "rm /var/lib/edso-update/trial.json");
-    assert.equal(calls, ["sleep", "sleep"]);
-  });
-
-  test("a new kernel causes a restart, which waits for a voter that is offline", async () => {
-    await publish(world, "linux-image-two", "1");
-    await publish(world, "linux-image-board", "2", "Depends: linux-image-two");
-    await world.setNeighbour("away");
-    assert.equal(await run(world), { exit: 0, calls: ["sleep", "sleep", "sleep"] });
-    assert.is(await versionOf(world, "linux-image-two"), "1");
-    await world.setNeighbour("connected");
-    assert.equal((await run(world)).calls, ["sleep", "sleep", "systemctl reboot"]);
-  });
-}
-
-function declareFaults(world: UpdateWorld): void {
+function declareFaults(gateway: SystemWorld): void {
+  const { world } = gateway;
   const problem = async () => JSON.parse(await world.read(PROBLEM));
 
   test("a server that cannot be reached is reported to everyone until a run succeeds", async () => {
-    await sh(world, "mv /srv/packages /srv/gone");
-    assert.is((await run(world, "umask 077;")).exit, 1);
-    await sh(world, "mv /srv/gone /srv/packages");
+    await gateway.sh("rm /srv/online");
+    assert.is(await gateway.run(), "failure");
+    await gateway.sh("connect");
     const { what, why, next } = await problem();
     assert.match(`${what} ${why} ${next}`, /not be downloaded.*Failed to fetch.*internet connection/);
     assert.is((await stat(world.system.path(PROBLEM))).mode & 0o777, 0o644);
-    assert.is((await run(world)).exit, 0);
+    assert.is(await gateway.run(), "done");
     assert.not.ok(world.system.has(PROBLEM));
   });
 
-  test("a package that cannot be installed is reported", async () => {
-    await publish(world, "tool", "5", "", "exit 3");
-    assert.is((await run(world)).exit, 1);
+  test("a package that cannot be unpacked is reported, and causes no restart", async () => {
+    await gateway.publish("tool", "4", { tree: "script preinst 'exit 3'" });
+    assert.is(await gateway.run(), "failure");
     const { what, why } = await problem();
-    assert.match(`${what} ${why}`, /not be installed.*tool_5/);
+    assert.match(`${what} ${why}`, /not be installed.*tool_4/);
+  });
+
+  test("nothing is installed if the disk has no room for the earlier packages", async () => {
+    await gateway.publish("tool", "5");
+    await gateway.sh("mount -t tmpfs -o size=10m tmpfs /var/lib/edso-update");
+    const ending = await gateway.run();
+    await gateway.sh("umount /var/lib/edso-update");
+    assert.equal([ending, await gateway.versionOf("tool")], ["failure", "3"]);
+    assert.match((await problem()).why, /has \d+ MiB free, but the update and its rollback need 100 MiB/);
   });
 
   test("the run after a power cut in dpkg completes the installation", async () => {
-    await publish(world, "tool", "6", "", "[ -e /run/cut ] || { touch /run/cut; kill -KILL $PPID; }");
-    await run(world);
-    assert.match(await sh(world, "dpkg --status tool"), "reinstreq half-installed");
-    assert.is((await run(world)).exit, 0);
-    assert.match(await sh(world, "dpkg --status tool"), /ok installed.*Version: 6/s);
+    await gateway.publish("tool", "6", { tree: `script preinst '${POWER_CUT}'` });
+    assert.is(await gateway.run(), "power cut");
+    assert.match(await gateway.sh("dpkg --status tool"), "reinstreq half-installed");
+    await gateway.boot();
+    assert.equal(await gateway.night(), ["restart", "done"], gateway.output);
+    assert.is(await gateway.versionOf("tool"), "6");
     assert.not.ok(world.system.has(PROBLEM));
   });
 
   test("an update that would remove a package is reported, unless the administrator holds it", async () => {
-    await publish(world, "tool", "7", "Conflicts: linux-image-board");
-    assert.is((await run(world)).exit, 0);
+    await gateway.publish("tool", "7", { field: "Conflicts: board" });
+    assert.is(await gateway.run(), "done");
     assert.is((await problem()).why, "apt keeps back tool");
-    await sh(world, "apt-mark hold tool");
-    await run(world);
+    await gateway.sh("apt-mark hold tool");
+    await gateway.run();
     assert.not.ok(world.system.has(PROBLEM));
   });
-}
-
-async function prepare(world: UpdateWorld): Promise<void> {
-  await world.install();
-  await sh(world, PREPARE);
-  for (const name of ["sleep", "systemctl"]) {
-    const call = name === "sleep" ? 'test "$1" -ge 0 && echo sleep' : 'echo "systemctl $*"';
-    await writeFile(world.system.path(`/usr/bin/${name}`), `#!/bin/sh\n${call} >>/run/calls\n`);
-  }
-  for (const name of ["tool", "linux-image-board"]) await publish(world, name, "1");
-  await sh(world, "dpkg --install /srv/packages/*.deb");
-}
-
-async function publish(
-  world: UpdateWorld,
-  name: string,
-  version: string,
-  field = "",
-  preinst = "",
-): Promise<void> {
-  await sh(world, PUBLISH, name, version, field, preinst);
-}
-
-/** Runs the script, and returns its exit status and its waits and restarts. */
-async function run(world: UpdateWorld, before = "") {
-  await world.put("/run/calls", "");
-  const { exit } = await world.system.run(...OWN_PROCESSES, `${before} sh ${SCRIPT}; exit $?`);
-  return { exit, calls: (await world.read("/run/calls")).split("\n").filter(Boolean) };
-}
-
-async function versionOf(world: UpdateWorld, name: string): Promise<string | undefined> {
-  return (await sh(world, `dpkg-query --show ${name}`)).trim().split("\t")[1];
-}
-
-async function sh(world: UpdateWorld, script: string, ...args: readonly string[]): Promise<string> {
-  const { exit, out, error } = await world.system.run("sh", "-c", script, "sh", ...args);
-  assert.is(exit, 0, error);
-  return out;
 }

@@ -109,6 +109,7 @@ const KINDS = {
   records: { codes: "RECORDS_DISK RECORDS_STORE" },
   update: { codes: "UPDATE_", screen: "updates" },
   systemUpdate: { codes: "UPDATE_SYSTEM_FAILED" },
+  systemUpdateUndone: { codes: "UPDATE_SYSTEM_UNDONE", screen: "updates" },
   restart: { codes: "AGENT_OUTDATED" },
   regionAway: { codes: "SENDER_UNREACHABLE SENDER_DNS" },
   region: { codes: "SENDER_" },

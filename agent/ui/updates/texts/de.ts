@@ -25,6 +25,8 @@ export const de: typeof en = {
   current: (version) => `Version ${version} ist bereits installiert.`,
   updated: (version, time) => `Version ${version} wurde am ${time} installiert.`,
   states: { refused: "Das Update wurde nicht installiert", returned: "Die bisherige Version wurde wiederhergestellt", failed: "Das Update ist fehlgeschlagen" },
+  systemUndone: "Ein Update des Betriebssystems wurde rückgängig gemacht",
+  systemUndoneText: (time) => `Das Gateway hat nach dem Update nicht funktioniert und deshalb am ${time} seine bisherige Software wiederhergestellt. Es versucht es später von selbst erneut. Informieren Sie Ihren Installateur.`,
   otherCause: "Bitten Sie Ihren Installateur um Hilfe, und geben Sie die Angaben unten weiter.",
   details: "Angaben für Ihren Installateur",
   causes: {

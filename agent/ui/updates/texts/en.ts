@@ -24,6 +24,8 @@ export const en = {
   current: (version: string) => `Version ${version} is already installed.`,
   updated: (version: string, time: string) => `Version ${version} was installed on ${time}.`,
   states: { refused: "The update was not installed", returned: "The previous version was restored", failed: "The update failed" },
+  systemUndone: "An update of the operating system was undone",
+  systemUndoneText: (time: string) => `The gateway did not work after the update, so it restored its earlier software on ${time}. It will try again by itself. Tell your installer.`,
   otherCause: "Ask your installer for help, and pass on the details below.",
   details: "Details for your installer",
   causes: {

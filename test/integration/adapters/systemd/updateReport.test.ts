@@ -5,7 +5,10 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { updateReport } from "../../../../agent/adapters/systemd/updateReport.ts";
 import { HealthMonitor } from "../../../../agent/services/health/healthMonitor.ts";
-import { systemUpdateFaults } from "../../../../agent/services/health/systemUpdateFaults.ts";
+import {
+  systemUpdateFaults,
+  undoneUpdateFaults,
+} from "../../../../agent/services/health/systemUpdateFaults.ts";
 import { followLastUpdate } from "../../../../agent/services/views/followLastUpdate.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import { FakeClock } from "../../../support/fakes/fakeClock.ts";
@@ -130,6 +133,28 @@ test("a failed update of the operating system is a warning after two days withou
   isFailing = false;
   assert.equal(await shownAfter(1), []);
 });
+
+test("an update of the operating system that was undone is a warning at once", () =>
+  withTemporaryDirectory(async (folder) => {
+    const clock = new FakeClock();
+    const { last, systemUndone } = updateReport(folder);
+    const update = await followLastUpdate({ clock, lastUpdate: last, undoneSystemUpdate: systemUndone }, []);
+    assert.equal(undoneUpdateFaults(update.undone), []);
+
+    const undone = { at: "2027-01-04T22:40:00Z", what: "It was undone.", why: "no network", next: "tell us" };
+    await writeFile(join(folder, "system-undone.json"), JSON.stringify(undone));
+    const read = await followLastUpdate({ clock, lastUpdate: last, undoneSystemUpdate: systemUndone }, []);
+    const logger = { info() {}, warn() {}, error() {} };
+    const { faults } = new HealthMonitor({
+      find: () => undoneUpdateFaults(read.undone),
+      clock,
+      logger,
+    }).check();
+    assert.equal(
+      faults.map(({ code, says }) => [code, says]),
+      [["UPDATE_SYSTEM_UNDONE", "It was undone. No network."]],
+    );
+  }));
 
 test.run();
 

@@ -297,6 +297,11 @@ test("a prepared card's status has no edso.toml, names a failed system update, a
       '{"what":"no update","why":"no internet","next":"wait"}',
     );
     assert.match(await status(), /^One problem[\s\S]*no update\r\n +no internet\r\n +wait/);
+    writeFileSync(
+      join(root, "run/edso-update/system-undone.json"),
+      '{"what":"was undone","why":"","next":""}',
+    );
+    assert.match(await status(), /was undone[\s\S]*no update/);
     const password = { salt: "00".repeat(16), hash: "00".repeat(32) };
     await new OwnerFiles(join(root, "var/lib/edso"), randomBytes).choose({ password });
     assert.not.match(await status(), /code/i);
@@ -425,9 +430,9 @@ test("an update address configures the service and starts its timer, removing it
     cpSync(timer, join(root, "usr/lib/systemd/system/edso-update.timer"));
     const isOn = () =>
       readdirSync(join(root, "etc"), { recursive: true }).some((name) => name.includes(".timer"));
-    const url = "https://example.org/edso_arm64.edso-update";
+    const url = "https://updates.test/edso_arm64.edso-update";
     assert.equal((await boot(`[update]\nurl = "${url}"`)).refusals, []);
-    for (const wrong of ["yes", "example.org/edso", "https://example.org/a b"]) {
+    for (const wrong of ["yes", "example.org/edso", "https://updates.test/a b", "https://example.org/edso"]) {
       assert.is((await boot(`[update]\nurl = "${wrong}"`)).refusals[0]?.code, "CARD_VALUE");
       assert.equal([read("etc/edso/update.conf"), isOn()], [`EDSO_UPDATE_URL=${url}\n`, true]);
     }

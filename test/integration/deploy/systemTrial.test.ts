@@ -1,0 +1,236 @@
+/** An update of the operating system that cuts a gateway off is undone, with the real apt and dpkg. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { updateReport } from "../../../agent/adapters/systemd/updateReport.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
+import { STATUS_FILE } from "./smallPackage.ts";
+import { NETWORK_FILES, POWER_CUT, SYSTEM_UPDATE, SystemWorld } from "./systemWorld.ts";
+
+const SETTING = `${NETWORK_FILES}/wifi.conf`;
+const SOUND = { tree: `conffile ${SETTING} sound` };
+/** Like a faulty wpasupplicant, it ends the network only at the next boot. */
+const FAULTY = { tree: `conffile ${SETTING} faulty` };
+
+const test = suite("the trial of the operating system's update");
+const first = await SystemWorld.start();
+const second = await SystemWorld.start();
+if (typeof first === "string" || typeof second === "string")
+  leaveOut("the trial of a system's update", `${first}`);
+else {
+  test.before.each(() => reset(first));
+  test.after(async () => {
+    for (const { world } of [first, second]) await world.stop();
+  });
+  declareUndoing(first);
+  declareRestoredFiles(first);
+  declarePowerCuts(first);
+  declareRouters(first);
+  declareNeighbours(first, second);
+}
+test.run();
+
+function declareUndoing(gateway: SystemWorld): void {
+  test("an update that ends the network is undone and reported, and only its correction is installed", async () => {
+    await gateway.install("tool", "1");
+    await gateway.publish("tool", "2");
+    await gateway.publish("wifi", "2", FAULTY);
+    assert.equal(await gateway.night(), ["restart", "restart", "done"], gateway.output);
+    await assertRestored(gateway);
+    assert.match(
+      await undoneText(gateway),
+      /was undone on .* could not reach the internet .* tool 2, wifi 2/,
+    );
+
+    assert.equal(await gateway.night(), ["done"], "the next night installs nothing");
+    assert.match(await undoneText(gateway), "skips these versions");
+
+    await gateway.publish("wifi", "3", SOUND);
+    assert.equal(await gateway.night(), ["restart", "restart", "done"], gateway.output);
+    assert.equal([await gateway.versionOf("wifi"), await gateway.versionOf("tool")], ["3", "2"]);
+    assert.is(await undoneText(gateway), "");
+  });
+
+  for (const [fault, tree, why] of [
+    ["ends the network at once", `${FAULTY.tree}; script postinst connect`, "could not reach the internet"],
+    ["stops the agent", `conffile ${SETTING} agent-fails`, "the agent did not run"],
+    ["cannot be configured", `${SOUND.tree}; script postinst 'exit 3'`, "could not be installed completely"],
+  ] as const)
+    test(`an update that ${fault} is undone before its restart`, async () => {
+      await gateway.publish("wifi", "2", { tree });
+      assert.equal(await gateway.night(), ["restart", "done"], gateway.output);
+      await assertRestored(gateway);
+      assert.match(await undoneText(gateway), why);
+    });
+
+  test("undoing waits for another program that installs packages", async () => {
+    await gateway.publish("wifi", "2", FAULTY);
+    assert.is(await gateway.run(), "restart");
+    await gateway.boot();
+    // The script passes on the output of a step only when that step has ended.
+    const showsWait = `until grep -s Waiting /run/edso-system-update/log >&2; do
+      kill -0 $$ || exit; perl -e 'select undef, undef, undef, 0.1'; done`;
+    assert.is(await gateway.world.runBesideDpkg("sh", "-c", `${showsWait} & exec ${SYSTEM_UPDATE}`), 0);
+    await gateway.boot();
+    await assertRestored(gateway);
+  });
+}
+
+function declareRestoredFiles(gateway: SystemWorld): void {
+  test("undoing removes new packages and settings, and restores the kernel that the board starts", async () => {
+    const kernel = (version: string) => ({ tree: `script postinst 'echo ${version} >/root/kernel8.img'` });
+    await gateway.install("linux-image-1", "1", kernel("1"));
+    await gateway.publish("linux-image-2", "1", kernel("2"));
+    const tree = `${SOUND.tree}; conffile ${NETWORK_FILES}/new.conf`;
+    await gateway.publish("wifi", "2", { field: "Depends: linux-image-2", tree: `${tree} faulty` });
+    await gateway.night();
+    await assertRestored(gateway);
+    assert.is(await gateway.versionOf("linux-image-2"), null);
+    assert.is(await gateway.world.read("/root/kernel8.img"), "1\n");
+
+    await gateway.publish("wifi", "3", { field: "Depends: linux-image-2", tree: `${tree} sound` });
+    await gateway.night();
+    assert.is(await gateway.world.read(`${NETWORK_FILES}/new.conf`), "sound\n");
+  });
+
+  test("the administrator's setting and diverted file survive undoing and the next update", async () => {
+    await gateway.sh(`echo mine >${SETTING}
+      dpkg-divert --local --rename --divert /usr/bin/wifi.packaged /usr/bin/wifi-1; echo mine >/usr/bin/wifi-1`);
+    await gateway.publish("wifi", "2", {
+      tree: `${SOUND.tree}; conffile ${NETWORK_FILES}/other.conf faulty`,
+    });
+    await gateway.night();
+    assert.is(await gateway.sh("cat /usr/bin/wifi-1 /usr/bin/wifi.packaged"), "mine\n1\n");
+
+    await gateway.publish("wifi", "3", { tree: `conffile ${SETTING} corrected` });
+    await gateway.night();
+    assert.equal([await gateway.versionOf("wifi"), await gateway.world.read(SETTING)], ["3", "mine\n"]);
+    await gateway.sh("rm /usr/bin/wifi-1; dpkg-divert --local --no-rename --remove /usr/bin/wifi-1");
+  });
+}
+
+function declarePowerCuts(gateway: SystemWorld): void {
+  const cutIn = (name: string, action: string) =>
+    `${FAULTY.tree}; script ${name} '[ "$1" != ${action} ] || { ${POWER_CUT}; }'`;
+
+  for (const [step, tree, onSleep] of [
+    ["while it is unpacked", cutIn("preinst", "upgrade"), ""],
+    ["while it is configured", cutIn("postinst", "configure"), ""],
+    ["while the gateway waits for the network", FAULTY.tree, `[ -e /srv/online ] || { ${POWER_CUT}; }`],
+    ["while it is being undone", cutIn("postrm", "upgrade"), ""],
+  ] as const)
+    test(`an update that ends the network is undone after a power cut ${step}`, async () => {
+      await gateway.world.put("/root/on-sleep", onSleep);
+      await gateway.publish("wifi", "2", { tree });
+      const endings = await gateway.night();
+      assert.ok(endings.includes("power cut") && endings.at(-1) === "done", `${endings}\n${gateway.output}`);
+      await assertRestored(gateway);
+      assert.match(await undoneText(gateway), "skips these versions");
+    });
+}
+
+function declareRouters(gateway: SystemWorld): void {
+  const switchRouterOff = async () => {
+    await gateway.publish("wifi", "2", SOUND);
+    assert.is(await gateway.run(), "restart");
+    await gateway.sh("touch /root/router-off");
+    await gateway.boot();
+  };
+
+  test("a router that restarts during the trial does not undo the update", async () => {
+    await switchRouterOff();
+    const backAt = Number(await gateway.world.read("/root/seconds")) + 600;
+    const comesBack = `[ $(cat /root/seconds) -lt ${backAt} ] || { rm -f /root/router-off; connect; }`;
+    await gateway.world.put("/root/on-sleep", comesBack);
+    assert.equal([await gateway.run(), await gateway.versionOf("wifi")], ["done", "2"]);
+  });
+
+  test("an update is tried again the next night if undoing it did not help", async () => {
+    await switchRouterOff();
+    assert.equal(await gateway.night(), ["restart", "failure"], gateway.output);
+    assert.match(await undoneText(gateway), /undoing it did not help.*check the router/);
+
+    await gateway.sh("rm /root/router-off; connect");
+    await gateway.night();
+    assert.equal([await gateway.versionOf("wifi"), await undoneText(gateway)], ["2", ""]);
+  });
+
+  test("an update that was undone while the router happened to be off is tried again after a week", async () => {
+    await switchRouterOff();
+    assert.is(await gateway.run(), "restart");
+    await gateway.sh("rm /root/router-off");
+    await gateway.boot();
+    assert.equal(await gateway.night(), ["done"]);
+
+    await gateway.passDays(8);
+    await gateway.night();
+    assert.equal([await gateway.versionOf("wifi"), await undoneText(gateway)], ["2", ""]);
+  });
+}
+
+function declareNeighbours(first: SystemWorld, second: SystemWorld): void {
+  const offerFaulty = async () => {
+    await reset(second);
+    for (const gateway of [first, second]) await gateway.publish("wifi", "2", FAULTY);
+  };
+  const showFirst = () =>
+    second.world.setNeighbour(first.world.system.has("/srv/online") ? "connected" : "away");
+
+  test("the second gateway installs nothing while the first is offline, nor after it has undone the update", async () => {
+    await offerFaulty();
+    assert.is(await first.run(), "restart");
+    await first.boot();
+    await showFirst();
+    assert.equal(await second.night(), ["done"]);
+    assert.match(second.output, "postponed, because zoe");
+
+    await first.night();
+    await showFirst();
+    assert.equal(await second.night(), ["done"]);
+    assert.match(second.output, "zoe was offline for long enough to have undone an update");
+    await assertRestored(second);
+  });
+
+  test("the second gateway notices a trial that has failed before its own turn", async () => {
+    await offerFaulty();
+    for (const state of ["away", "connected"] as const) {
+      await second.world.setNeighbour(state);
+      await second.sh(`cp ${STATUS_FILE} /root/${state}`);
+    }
+
+    // The first wait is that for the night. The neighbour is then offline for four of the six looks before the turn.
+    await second.sh("echo 1800 >/root/turn; : >/root/sleeps");
+    const onSleep = `echo >>/root/sleeps
+      case $(wc -l </root/sleeps) in 1) cp /root/away ${STATUS_FILE} ;; 6) cp /root/connected ${STATUS_FILE} ;; esac`;
+    await second.world.put("/root/on-sleep", onSleep);
+    assert.equal(await second.night(), ["done"]);
+    assert.match(second.output, "zoe was offline for long enough");
+  });
+
+  test("a neighbour that stays offline delays an update by only a week", async () => {
+    await reset(second);
+    await second.publish("wifi", "2", SOUND);
+    await second.world.setNeighbour("away");
+    assert.equal(await second.night(), ["done"]);
+    await second.passDays(7);
+    assert.equal(await second.night(), ["restart", "done"], second.output);
+  });
+}
+
+async function reset(gateway: SystemWorld): Promise<void> {
+  await gateway.sh(`rm -rf /var/lib/edso-update/* /root/was-cut /root/on-sleep /root/router-off /srv/packages/*
+    dpkg --purge wifi; rm -rf ${NETWORK_FILES}; apt-get clean; echo 0 >/root/turn`);
+  await gateway.install("wifi", "1", { tree: `${SOUND.tree}; script postinst connect` });
+  await gateway.boot();
+}
+
+async function assertRestored(gateway: SystemWorld): Promise<void> {
+  assert.is(await gateway.versionOf("wifi"), "1", gateway.output);
+  assert.is(await gateway.sh("cat /usr/bin/wifi-*; dpkg --verify wifi; dpkg --audit wifi"), "1\n");
+  assert.ok(gateway.world.system.has("/srv/online"));
+}
+
+/** Returns what the agent reads about an update that was undone. */
+async function undoneText({ world }: SystemWorld): Promise<string> {
+  const undone = await updateReport(world.system.path("/run/edso-update")).systemUndone();
+  return undone === null ? "" : `${undone.what} ${undone.why} ${undone.next}`;
+}
