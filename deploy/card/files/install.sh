@@ -86,6 +86,8 @@ record_card() {
 
 # The label has the name and the password of the gateway's own Wi-Fi network. The folder keeps other users out.
 store_hotspot() {
+  # A package of release 0.4.0 does not create the folder.
+  must mkdir -p -m 700 /var/lib/edso-wifi
   setting hotspot | must install -m 644 /dev/stdin /var/lib/edso-wifi/hotspot || exit 1
 }
 
