@@ -12,7 +12,6 @@ import { textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
 import { readEntries } from "../firstBoot/entries.ts";
 import { BOOT, faultsOfFile, type Report } from "../firstBoot/firstBoot.ts";
 import { eraseFile } from "../firstBoot/imagerFiles.ts";
-import { isPreparedCard } from "../firstBoot/preparedCard.ts";
 import type { Fault, Refusal } from "../firstBoot/refusal.ts";
 import { SettingResults } from "../firstBoot/settingResults.ts";
 import { sortEntries } from "../firstBoot/sortedEntries.ts";
@@ -21,7 +20,7 @@ import { type System, search } from "./adapter.ts";
 import { newProfile, switchTo } from "./changeNetwork.ts";
 import { NETWORK_CONFIG, networksIn } from "./networkConfig.ts";
 import { knownProfiles, removeOtherProfiles, storeProfile } from "./profiles.ts";
-import { CARD_REPORT, READABLE, updateState } from "./storedFiles.ts";
+import { CARD_REPORT, isCardRead, READABLE, updateState } from "./storedFiles.ts";
 
 /** cloud-init has finished with Imager's files once this file exists. @source deploy/card/files/install.sh */
 const INSTALLED = "var/lib/edso-card/installed";
@@ -38,11 +37,6 @@ const FORM = [
 ].join("\r\n");
 const ERASED =
   "# edso has stored the Wi-Fi settings of this file, and erased them. To change them, use edso.toml.\n";
-
-/** Returns true if the card has been read during this boot, or never will be. */
-export function isCardRead(root: string): boolean {
-  return existsSync(join(root, CARD_REPORT)) || !isPreparedCard(root);
-}
 
 /** Stores the card's networks, erases them there, and switches to the one in edso.toml. */
 export async function applyCardWifi(system: System): Promise<void> {

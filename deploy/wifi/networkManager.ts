@@ -58,7 +58,7 @@ type Lookup = <Value>(path: string, kind: string, name: string) => Value | undef
 const SERVICE = "org.freedesktop.NetworkManager";
 const DEVICE_TYPE = { ethernet: 1, wifi: 2 } as const;
 const STATE = { unmanaged: 10, unavailable: 20, prepare: 40, ipConfig: 70, activated: 100 } as const;
-const MODE_INFRASTRUCTURE = 2;
+const MODE = { infrastructure: 2, accessPoint: 3 } as const;
 const FLAG = { privacy: 0x1, psk: 0x100, sae: 0x400 } as const;
 /** NetworkManager allows 25 s for the association and 45 s for DHCP. */
 const CONNECT_SECONDS = 80;
@@ -110,8 +110,12 @@ function adapterAt(path: string, get: Lookup): Adapter {
   const active = get<string>(path, ".Device", "ActiveConnection") ?? "";
   const profile = get<string>(active, ".Connection.Active", "Connection") ?? "";
 
+  // An adapter that serves a network lists it among the others.
+  const isServing = get(path, ".Device.Wireless", "Mode") === MODE.accessPoint;
+  const own = isServing ? get<string>(path, ".Device.Wireless", "ActiveAccessPoint") : undefined;
+
   const all = (get<readonly string[]>(path, ".Device.Wireless", "AccessPoints") ?? [])
-    .filter((point) => get(point, ".AccessPoint", "Mode") === MODE_INFRASTRUCTURE)
+    .filter((point) => point !== own && get(point, ".AccessPoint", "Mode") === MODE.infrastructure)
     .map((point) => networkAt(point, get))
     // A hidden network has no name, and a name that is not UTF-8 cannot be chosen.
     .filter(({ name }) => isNetworkName(name) && !name.includes("\ufffd"))

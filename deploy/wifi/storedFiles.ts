@@ -1,7 +1,9 @@
 /** The files that the Wi-Fi service keeps for itself, the web UI and status.txt. Only root and edso can open their folders. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { WifiState } from "../../agent/core/installation/wifi.ts";
 import { textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
+import { isPreparedCard } from "../firstBoot/preparedCard.ts";
 
 /** This socket exists while the web UI can change the Wi-Fi. */
 export const REQUEST_SOCKET = "run/edso-wifi-request.sock";
@@ -35,6 +37,11 @@ const AT_BOOT: KeptState = {
   visitedSinceSeconds: null,
   isRadioBorrowed: false,
 };
+
+/** Returns true if the card has been read during this boot, or never will be. */
+export function isCardRead(root: string): boolean {
+  return existsSync(join(root, CARD_REPORT)) || !isPreparedCard(root);
+}
 
 /** Returns the state of this boot. */
 export function readState(root: string): KeptState {

@@ -43,6 +43,7 @@ WantedBy=multi-user.target
   // The rig starts each check itself, so that it need not wait for the timer.
   "etc/systemd/system/edso-wifi.timer.d/rig.conf": "[Timer]\nOnActiveSec=\nOnActiveSec=1d\n",
   "etc/hostname": "oak-1\n",
+  "etc/machine-id": `${"1".repeat(32)}\n`,
   "etc/fstab": "/dev/vda / ext4 defaults,noatime 0 0\n",
   "boot/firmware/config.txt": "",
   "var/lib/edso-card/begun": "",
@@ -98,7 +99,7 @@ export async function buildGuest(
 async function install(system: string, deb: string): Promise<void> {
   cpSync(deb, join(system, "root/edso.deb"));
   const script = `dpkg --install /root/edso.deb && rm /root/edso.deb
-systemctl enable rig.service edso-status.path && systemctl mask ${MASKED.join(" ")}
+systemctl enable rig.service && systemctl mask ${MASKED.join(" ")}
 touch /etc/.updated /var/.updated`;
 
   // The mounts disappear with the namespace.

@@ -2,7 +2,6 @@
 import * as assert from "uvu/assert";
 import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
 import { OFFLINE_SECONDS } from "../../../deploy/wifi/checkWifi.ts";
-import { eventually } from "../../support/base/until.ts";
 import type { ConsoleGuest } from "../image/consoleGuest.ts";
 
 export type Network = { readonly name: string; readonly password: string };
@@ -12,7 +11,6 @@ export type Router = Network & {
   readonly lacksDhcp?: boolean;
 };
 
-const POLLING = { limitMs: 240_000, everyMs: 2_000 };
 const STATE = "/run/edso-wifi/state.json";
 
 const quoted = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
@@ -70,13 +68,9 @@ while [ -n "$(ip netns pids ${place})" ]; do sleep 0.2; done`);
     return JSON.parse(await this.guest.run(`cat ${STATE}`));
   }
 
-  /** Waits until status.txt has a text. */
-  async statusSays(pattern: RegExp): Promise<void> {
-    const says = async () => {
-      assert.match(await this.guest.run("cat /boot/firmware/status.txt"), pattern);
-      return true;
-    };
-    await eventually(`${pattern} in status.txt`, says, POLLING);
+  /** Returns status.txt. edso-status.path is off, because an emulated update after each change takes too long. */
+  status(): Promise<string> {
+    return this.guest.run("systemctl start edso-status.service; cat /boot/firmware/status.txt");
   }
 
   /** Connects the phone to a network, and signs in to the web UI at an address in it. */

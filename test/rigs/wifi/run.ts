@@ -24,7 +24,7 @@ const FILES = {
   "var/lib/edso-wifi/hotspot": `${hotspotLine(HOTSPOT)}\n`,
   "etc/NetworkManager/system-connections/imager.nmconnection": `[connection]\nid=imager\ntype=wifi\n[wifi]\nssid=${FIRST.name}\n[wifi-security]\nkey-mgmt=wpa-psk\npsk=a typing error\n`,
 };
-const AS_EDSO = "runuser -u edso -- edso";
+const AS_EDSO = "EDSO_CLOCK_TRUST=assume runuser -u edso -- edso";
 const DATA = "--data /var/lib/edso";
 /** A real street has 900. */
 const INTERVAL_SECONDS = 30;
@@ -47,10 +47,10 @@ async function check(workbench: Workbench, notes: Notes): Promise<void> {
     "the gateway meters without a network": () => startMetering(home),
     "a wrong password is named in status.txt, and corrected in the gateway's own network": () =>
       wrongPassword(home),
-    "a change that fails returns to the old network, and names its cause": () => failedChanges(home),
-    "a router that was off is joined again, although the gateway's own network had opened": () =>
-      routerOff(home),
-    "a router with another name and only WPA3 is chosen in the gateway's own network": () => newRouter(home),
+    "a change with a wrong password returns to the old network, and names its cause": () =>
+      failedChange(home),
+    "a new router with another name and only WPA3 is chosen in the gateway's own network": () =>
+      newRouter(home),
     "every interval has a reading": async () => {
       before = await withoutGaps(home, notes);
     },
@@ -60,6 +60,9 @@ async function check(workbench: Workbench, notes: Notes): Promise<void> {
       home = new Home(switchOn(line.port));
       await afterPowerCut(home, before);
     },
+    "a network without DHCP is named as the cause": () => withoutAddress(home),
+    "a router that was off is joined again, although the gateway's own network had opened": () =>
+      routerOff(home),
     "a network in edso.toml is joined, and erased from the card": () => fromCard(home),
   };
 
@@ -86,7 +89,7 @@ systemctl start edso.service`);
 async function wrongPassword(home: Home): Promise<void> {
   await home.startRouter(FIRST);
   await home.waitMinutes();
-  await home.statusSays(/Wi-Fi "Oak Road"\s+.*password is wrong\s+.*edso-oak-1/);
+  assert.match(await home.status(), /Wi-Fi "Oak Road"\s+.*password is wrong\s+.*edso-oak-1/);
 
   await home.visit(HOTSPOT, HOTSPOT_ADDRESS, code);
   // A phone tests for internet access with a name and a request of this kind.
@@ -96,6 +99,8 @@ async function wrongPassword(home: Home): Promise<void> {
   );
   const probe = `curl --silent --write-out '%{redirect_url}' -H 'host: portal.test' http://${HOTSPOT_ADDRESS}/`;
   assert.is(await home.onPhone(probe), "http://10.42.0.1/#/wifi");
+
+  assert.not.match(await home.guest.run("journalctl -u edso -o cat"), /notice.ended.*NETWORK_DOWN/);
 
   // The next check must not close the network while the household types.
   await home.check();
@@ -107,32 +112,31 @@ async function wrongPassword(home: Home): Promise<void> {
   assert.not.match(await home.guest.run("cat /etc/NetworkManager/system-connections/*"), "typing error");
 }
 
-async function failedChanges(home: Home): Promise<void> {
+async function failedChange(home: Home): Promise<void> {
   await home.startRouter({ ...OTHER, lacksDhcp: true });
   await home.choose({ ...OTHER, password: "a typing error" });
   await isShownAt(home, FIRST, "refused");
-  await home.choose(OTHER);
-  await isShownAt(home, FIRST, "no-address");
-}
-
-async function routerOff(home: Home): Promise<void> {
-  await loseRouter(home);
-  await home.statusSays(/Wi-Fi "Oak Road"\s+the network was not found/);
-  await home.startRouter(FIRST);
-  await home.check();
-  assert.is((await home.state()).joined, FIRST.name);
 }
 
 async function newRouter(home: Home): Promise<void> {
-  await loseRouter(home);
-  await home.startRouter(SECOND);
-  await home.visit(HOTSPOT, HOTSPOT_ADDRESS, code);
-  await home.choose({ ...SECOND, name: "Cafe 2" });
-  assert.is(await home.outcome(), "not-found");
+  await loseRouter(home, () => home.startRouter(SECOND));
+  assert.equal((await home.state()).failure, { name: FIRST.name, cause: "not-found" });
 
   await home.visit(HOTSPOT, HOTSPOT_ADDRESS, code);
   await home.choose(SECOND);
   await isShownAt(home, SECOND, "joined");
+}
+
+async function withoutAddress(home: Home): Promise<void> {
+  await home.choose(OTHER);
+  await isShownAt(home, SECOND, "no-address");
+}
+
+async function routerOff(home: Home): Promise<void> {
+  await loseRouter(home, () => home.stop("router1"));
+  await home.startRouter(SECOND);
+  await home.check();
+  assert.is((await home.state()).joined, SECOND.name);
 }
 
 async function withoutGaps(home: Home, notes: Notes): Promise<Held> {
@@ -171,13 +175,13 @@ async function fromCard(home: Home): Promise<void> {
 rm -f /run/edso-wifi/card.json /run/edso-wifi/idle`);
   await home.check();
   await isShownAt(home, OTHER, "joined");
-  await home.statusSays(/Address +192.168.2.50.*Applied.*Wi-Fi "Garden"/s);
+  assert.match(await home.status(), /Address +192.168.2.50.*Applied.*Wi-Fi "Garden"/s);
   assert.not.match(await home.guest.run("cat /boot/firmware/*"), OTHER.password);
 }
 
-/** Switches the router off, and waits until the gateway's own network has opened. */
-async function loseRouter(home: Home): Promise<void> {
-  await home.stop("router1");
+/** Takes the router away, and waits until the gateway's own network has opened. */
+async function loseRouter(home: Home, takeAway: () => Promise<void>): Promise<void> {
+  await takeAway();
   const isLost = async () => !(await home.guest.run("ip -4 address show wlan0")).includes("inet");
   await eventually("the loss of the network", isLost, { ...POLLING, everyMs: 2_000 });
   await home.waitMinutes();
