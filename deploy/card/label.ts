@@ -17,6 +17,7 @@ body { font: 10pt sans-serif }
 section { display: inline-flex; align-items: center; width: 85mm; border: 1px dashed; break-inside: avoid }
 svg { flex: none; width: 32mm }
 p { overflow-wrap: anywhere }
+small b { display: inline-block }
 </style>
 `;
 

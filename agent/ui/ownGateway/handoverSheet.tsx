@@ -2,7 +2,6 @@
 
 import type { VNode } from "preact";
 import { renderSVG } from "uqr";
-import { HOTSPOT_PAGE } from "../../core/installation/wifi.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { GatewayView } from "../../web/gateway/gatewayView.ts";
 import { act, askGateway, Secret } from "../gateway.ts";
@@ -12,7 +11,7 @@ import { loadStyle } from "../shared/loadStyle.ts";
 import { translated } from "../shared/translated.ts";
 import { deGateway } from "../texts/deGateway.ts";
 import { enGateway } from "../texts/enGateway.ts";
-import { t as wifiTexts } from "../wifi/messages.ts";
+import { HotspotAdvice } from "../wifi/hotspotAdvice.tsx";
 import { sheetAddresses } from "./sheetAddresses.ts";
 
 type Props = { readonly view: GatewayView };
@@ -69,7 +68,11 @@ export function HandoverSheet({ view, ...codes }: Props & Codes): VNode {
         {sheet.faultSteps.map((step) => (
           <li>{step}</li>
         ))}
-        {view.hotspot && <li>{wifiTexts.rescue(view.hotspot.name, view.hotspot.password, HOTSPOT_PAGE)}</li>}
+        {view.hotspot && (
+          <li>
+            <HotspotAdvice {...view.hotspot} />
+          </li>
+        )}
       </ol>
       <h3>{sheet.installer}</h3>
       <p class="quiet">{sheet.installerAccess}</p>

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { HOTSPOT_PAGE, type WifiState } from "../../core/installation/wifi.ts";
+import type { WifiState } from "../../core/installation/wifi.ts";
 import type { WifiView } from "../../web/wifi/wifiRoutes.ts";
 import { askHousehold, Secret } from "../gateway.ts";
 import { OwnerPage, type PageData } from "../ownerPage.tsx";
@@ -12,6 +12,7 @@ import { useAction } from "../shared/action.ts";
 import { Checkbox, Field, type Option, Select, useFields } from "../shared/fields.tsx";
 import { BUSY_TEXT, Button, Form, FormEnd, FormFault, Notice } from "../shared/form.tsx";
 import { isolateName, percent } from "../shared/format.ts";
+import { HotspotAdvice } from "./hotspotAdvice.tsx";
 import { t } from "./messages.ts";
 
 const POLL_MS = 3_000;
@@ -56,9 +57,11 @@ function Wifi({ value: { state, hotspot, hostname }, send }: PageData<WifiView>)
       )}
       {hotspot && (
         <section>
-          <h2>{t.rescueTitle}</h2>
-          <p>{t.rescue(hotspot.name, hotspot.password, HOTSPOT_PAGE)}</p>
-          <p class="quiet">{t.rescueKeep}</p>
+          <h2>{t.hotspotTitle}</h2>
+          <p>
+            <HotspotAdvice {...hotspot} />
+          </p>
+          <p class="quiet">{t.hotspotKeep}</p>
         </section>
       )}
     </>

@@ -41,10 +41,11 @@ export const de: typeof en = {
       "Das Netz hat dem Gateway keine Adresse gegeben. Prüfen Sie, ob der DHCP-Server des Routers läuft.",
     interrupted: "Der Versuch wurde unterbrochen. Versuchen Sie es noch einmal.",
   },
-  rescueTitle: "Wenn Sie einen neuen Router bekommen",
-  rescue: (name, password, address) =>
-    `Nach etwa fünf Minuten ohne Netz öffnet das Gateway sein eigenes WLAN ${name}. Verbinden Sie sich mit dem Passwort ${password} und wählen Sie unter ${address} Ihr Netz.`,
-  rescueKeep:
+  hotspotTitle: "Wenn Sie einen neuen Router bekommen",
+  hotspotOpens: (name) =>
+    `Nach etwa fünf Minuten ohne Netz öffnet das Gateway sein eigenes WLAN ${name}. Verbinden Sie sich mit dem Passwort`,
+  hotspotPage: (address) => `und wählen Sie unter ${address} Ihr Netz.`,
+  hotspotKeep:
     "Notieren Sie diese Angaben, falls sie nicht auf dem Etikett des Gateways oder Ihrem Übergabeblatt stehen.",
   refusals: {
     WIFI_BUSY: "Das Gateway probiert gerade ein Netz aus. Versuchen Sie es in einer Minute noch einmal.",

@@ -37,10 +37,11 @@ export const en = {
     "no-address": "The network gave the gateway no address. Check that the router’s DHCP server is on.",
     interrupted: "The attempt was interrupted. Try again.",
   },
-  rescueTitle: "If you get a new router",
-  rescue: (name: string, password: string, address: string) =>
-    `After about five minutes without a network, the gateway opens its own Wi-Fi network ${name}. Join it with the password ${password} and open ${address} to choose your network.`,
-  rescueKeep: "Write this down unless it is on the gateway’s label or your handover sheet.",
+  hotspotTitle: "If you get a new router",
+  hotspotOpens: (name: string) =>
+    `After about five minutes without a network, the gateway opens its own Wi-Fi network ${name}. Join it with the password`,
+  hotspotPage: (address: string) => `and open ${address} to choose your network.`,
+  hotspotKeep: "Write this down unless it is on the gateway’s label or your handover sheet.",
   refusals: {
     WIFI_BUSY: "The gateway is trying a network. Try again in a minute.",
     WIFI_NAME_INVALID: "Enter the network’s name, which has at most 32 characters.",
