@@ -53,7 +53,13 @@ WantedBy=multi-user.target
 const MASKED = [
   ...["serial-getty@ttyS0.service", "getty@tty1.service", "hostapd.service", "systemd-logind.service"],
   ...["apt-daily.timer", "apt-daily-upgrade.timer", "dpkg-db-backup.timer", "edso-pi-settings.service"],
-  ...["NetworkManager-wait-online.service", "NetworkManager-dispatcher.service", "ldconfig.service"],
+  ...[
+    "NetworkManager-wait-online.service",
+    "NetworkManager-dispatcher.service",
+    "ldconfig.service",
+    "edso-name.timer",
+    "edso-access.service",
+  ],
 ];
 
 /**
