@@ -251,6 +251,16 @@ commands("the household's statement is unchanged, for any period and across a ne
     assert.equal(await statementOf(pruned, ...period), await statementOf(whole, ...period));
 });
 
+commands("after a move, the statement is unchanged although only the last block is left", async () => {
+  const disk = withArchives(whole);
+  const present = intervalIndex(head.nextInterval + 60 * 24);
+  while ((await pruneOldest(modulesOf(disk), head, present)) !== null);
+
+  assert.is(await memoryStore(disk).blockAbove(height(0)), AGED_BLOCKS);
+  assert.equal(await statementOf(disk), await statementOf(whole));
+  assert.is((await asked(disk, ["ledger", "verify", "--json"])).json().statementBlocks, AGED_BLOCKS);
+});
+
 commands("a late period is stated without the early blocks, as it is with them", async () => {
   const early = whole.blocks.map((one) => (one.height === 3 ? { ...one, block: Uint8Array.of(0) } : one));
   for (const from of [256, 258, 511, 600]) {
