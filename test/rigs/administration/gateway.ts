@@ -19,7 +19,7 @@ import { identityNamed } from "./homes.ts";
 import { Inviter } from "./invitations.ts";
 
 const WITHOUT_JSON =
-  /^(admin upgrade|site import|street (treasurer|recipient|region genesis)|sepa details|books adjust|recover)/;
+  /^(books erase|admin upgrade|site import|street (treasurer|recipient|region genesis)|sepa details|books adjust|recover)/;
 
 /** Owns what a gateway runs besides its agent. */
 export class AdminGateway {
