@@ -47,7 +47,7 @@ ${lacksDhcp ? "" : `dnsmasq ${dhcp}`}'`);
 
   /** Ends the programs of a router or the phone. */
   async stop(place: string): Promise<void> {
-    await this.guest.run(`ip netns pids ${place} | xargs -r kill
+    await this.guest.run(`ip netns pids ${place} | xargs -r busybox kill
 while [ -n "$(ip netns pids ${place})" ]; do sleep 0.2; done`);
   }
 
