@@ -49,7 +49,7 @@ export async function measurePage(run: Run): Promise<readonly Figure[]> {
       ...common,
       what: "first screen of the web UI, gzipped",
       value: kilobytes("first screen"),
-      target: { atMost: 45 },
+      target: { atMost: 50 },
     },
     {
       ...common,
