@@ -61,10 +61,8 @@ export async function applyCardWifi(system: System): Promise<void> {
  * cloud-init reads this file only at the first start. It may hold a correction, or settings that have been outdated for
  * months, so its networks become fallbacks.
  */
-async function takeNetworkConfig(
-  { root, manager }: System,
-  work: SettingResults,
-): Promise<Fault | undefined> {
+async function takeNetworkConfig(system: System, work: SettingResults): Promise<Fault | undefined> {
+  const { root, manager } = system;
   const path = join(root, BOOT, NETWORK_CONFIG);
   if (textIfAny(path, MAX_CARD_BYTES) === undefined) return undefined;
   const networks = networksIn(readCardText(readFileSync(path)).text);
@@ -78,6 +76,8 @@ async function takeNetworkConfig(
       return { code: "CARD_VALUE", why: `Wi-Fi "${name}" has no password of 8 to 63 characters`, next };
     if (choice === null || namesakes.some((profile) => keyOf(profile) === keyOf(choice))) continue;
 
+    // The search turns the radio on, which is off on a card that Imager wrote without Wi-Fi.
+    await search(system);
     storeProfile(root, newProfile(root, choice), "fallback");
     await manager.reload();
     work.applied.push({ line: null, what: `settings for Wi-Fi "${name}" from ${NETWORK_CONFIG}` });

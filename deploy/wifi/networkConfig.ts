@@ -3,6 +3,7 @@
  *
  * @source netplan's YAML reference, "Properties for device type wifis" and "Authentication"
  */
+import { isUtf8 } from "node:buffer";
 import { isNetworkName, isWifiPassword, type WifiChoice } from "../../agent/core/installation/wifi.ts";
 import { type ConfigSource, readSource } from "../../agent/input/yamlSource.ts";
 
@@ -22,11 +23,22 @@ export function networksIn(text: string): readonly ConfiguredNetwork[] | null {
   const wifis = source.has(["network"]) ? ["network", "wifis"] : ["wifis"];
   return keysAt(source, wifis).flatMap((adapter) => {
     const points = [...wifis, adapter, "access-points"];
-    return keysAt(source, points).map((name) => ({
-      name,
-      choice: choiceAt(source, [...points, name], name),
-    }));
+    return keysAt(source, points).map((key) => {
+      const name = meantName(key);
+      return { name, choice: choiceAt(source, [...points, key], name) };
+    });
   });
+}
+
+/**
+ * Imager writes each byte of a name that is not ASCII as an escape. YAML takes each escape for a character, so netplan
+ * looks for a network that does not exist.
+ *
+ * @source raspberrypi/rpi-imager issue 1743
+ */
+function meantName(key: string): string {
+  const bytes = Buffer.from(key, "latin1");
+  return bytes.toString("latin1") === key && isUtf8(bytes) ? bytes.toString("utf8") : key;
 }
 
 function choiceAt(source: ConfigSource, path: readonly string[], name: string): WifiChoice | null {

@@ -118,6 +118,39 @@ for (const [kind, routers] of [
       assert.equal([gateway.network, gateway.text(CONFIG).includes("in the file")], ["Home", false]);
     }));
 
+// Imager 2.0.10 and later write each byte of a name that is not ASCII as an escape, which YAML takes for a character.
+for (const [written, name] of [
+  ["Stra\\xc3\\x9fe 7", "Straße 7"],
+  ["Jo\\xe2\\x80\\x99s", "Jo’s"],
+  ["Café ☕", "Café ☕"],
+  ["Café", "Café"],
+])
+  test(`the network that network-config calls ${written} is joined`, () =>
+    withFakeWifi(async (gateway) => {
+      gateway.routers.set(name, { password: KEY });
+      gateway.put(CONFIG, imagerText(written, `password: "${KEY}"`));
+      await gateway.run();
+      assert.equal([gateway.network, gateway.text(CONFIG).includes(KEY)], [name, false]);
+    }));
+
+test("a network that is added to network-config turns on the radio of a card that had none", () =>
+  withFakeWifi(async (gateway) => {
+    gateway.isRadioOn = false;
+    gateway.routers.set("Home", { password: "a made-up phrase" });
+    gateway.put(CONFIG, imagerText("Home", "password: a made-up phrase"));
+    await gateway.run(10);
+    assert.is(gateway.network, "Home");
+  }));
+
+test("a mistyped password for the present network does not replace the one that works", () =>
+  withFakeWifi(async (gateway) => {
+    gateway.routers.set("Home", { password: "the old password" });
+    gateway.know("Home", "the old password");
+    gateway.put(TOML, '[wifi]\nssid = "Home"\npassword = "a typing error"');
+    await gateway.run();
+    assert.is(gateway.network, "Home");
+  }));
+
 test("a password of digits stays text", () =>
   withFakeWifi(async (gateway) => {
     gateway.put(CONFIG, imagerText("2024", "password: 00123456789012345678"));
