@@ -1,6 +1,6 @@
 /** The steps that checking and changing the Wi-Fi share: searching, joining a network, and publishing the state. */
 import { join } from "node:path";
-import type { WifiCause } from "../../agent/core/installation/wifi.ts";
+import { isNetworkName, type WifiCause } from "../../agent/core/installation/wifi.ts";
 import type { Adapter, Devices, NetworkManager } from "./networkManager.ts";
 import { HOTSPOT, networkNameAt, type Profile } from "./profiles.ts";
 import { readState, updateState } from "./storedFiles.ts";
@@ -17,6 +17,7 @@ export type System = {
 const POLL_SECONDS = 2;
 /** An adapter needs a few seconds to start, and an association takes 25 s at most. */
 const MAX_POLLS = 15;
+const MAX_LISTED_NETWORKS = 40;
 
 /** Returns true if the adapter serves the gateway's own network. */
 export function isHotspotOpen({ root }: System, { adapter }: Devices): boolean {
@@ -34,9 +35,13 @@ export async function observe(system: System): Promise<Devices> {
   const { adapter, hasCable } = devices;
   const joined = isJoined(system, devices) ? networkNameAt(adapter?.profile ?? "") : null;
 
+  // A name that is not UTF-8 cannot be chosen.
+  const found = (adapter?.networks ?? [])
+    .filter(({ name }) => isNetworkName(name) && !name.includes("\ufffd"))
+    .slice(0, MAX_LISTED_NETWORKS);
+
   // An access point may not be able to search, so the list from before it opened stays.
   const isOpen = isHotspotOpen(system, devices);
-  const found = adapter?.networks ?? [];
   const networks = isOpen && found.length === 0 ? readState(system.root).networks : found;
 
   updateState(system.root, {

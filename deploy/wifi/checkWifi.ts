@@ -62,7 +62,7 @@ function withoutRadio(root: string, cause: "no-adapter" | "radio-off"): true {
 
 function keepsHotspotOpen(system: System, devices: Devices): boolean {
   const { root, manager } = system;
-  if (isOnline(system, devices)) return false;
+  if (isOnline(system, devices) || !existsSync(join(root, REQUEST_SOCKET))) return false;
   // A site that never has a network uses the hotspot for its dashboard and its clock.
   if (knownProfiles(root).length === 0) return true;
   if (!hasVisitor(root, devices.adapter?.name ?? "")) return false;

@@ -8,7 +8,7 @@ import { execFile } from "node:child_process";
 import { uptime } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { isNetworkName, type VisibleNetwork } from "../../agent/core/installation/wifi.ts";
+import type { VisibleNetwork } from "../../agent/core/installation/wifi.ts";
 
 /** A Wi-Fi adapter. It is `addressing` once a network has admitted it, until it has an address. */
 export type Adapter = {
@@ -65,7 +65,6 @@ const CONNECT_SECONDS = 80;
 const COMMAND_LIMIT_MS = 100_000;
 /** A block of flats has some hundred access points, of about 1 kB each. */
 const MAX_OUTPUT_BYTES = 4_194_304;
-const MAX_NETWORKS = 40;
 
 /** The NetworkManager of the running system. */
 export const systemNetworkManager: NetworkManager = {
@@ -117,8 +116,8 @@ function adapterAt(path: string, get: Lookup): Adapter {
   const all = (get<readonly string[]>(path, ".Device.Wireless", "AccessPoints") ?? [])
     .filter((point) => point !== own && get(point, ".AccessPoint", "Mode") === MODE.infrastructure)
     .map((point) => networkAt(point, get))
-    // A hidden network has no name, and a name that is not UTF-8 cannot be chosen.
-    .filter(({ name }) => isNetworkName(name) && !name.includes("\ufffd"))
+    // A hidden network has no name.
+    .filter(({ name }) => name !== "")
     .sort((one, other) => other.signalPercent - one.signalPercent);
   const networks = all.filter((one) => one === all.find(({ name }) => name === one.name));
 
@@ -127,7 +126,7 @@ function adapterAt(path: string, get: Lookup): Adapter {
     phase: phaseOf(get<number>(path, ".Device", "State") ?? 0),
     isAutomatic: get(path, ".Device", "Autoconnect") === true,
     profile: get<string>(profile, ".Settings.Connection", "Filename") ?? null,
-    networks: networks.slice(0, MAX_NETWORKS),
+    networks,
   };
 }
 

@@ -6,7 +6,7 @@
  */
 import { randomUUID } from "node:crypto";
 import { existsSync, readdirSync, rmSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { HOTSPOT_ADDRESS, type Hotspot, type WifiChoice } from "../../agent/core/installation/wifi.ts";
 import { syncFolder, textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
 
@@ -33,6 +33,12 @@ export const HOTSPOT = `${VOLATILE}/edso-hotspot.nmconnection`;
 
 /** NetworkManager ignores a profile that other users can read. */
 const PRIVATE = 0o600;
+/**
+ * Below /etc, NetworkManager loads every file whose name does not match, with or without an extension.
+ *
+ * @source NetworkManager, src/libnm-core-impl/nm-keyfile.c, nm_keyfile_utils_ignore_filename
+ */
+const IGNORED_NAME = /^\.|~$|\.([a-z0-9]{6}|pem|der)$/i;
 const MAX_PROFILE_BYTES = 65_536;
 /** @source nm-settings-nmcli(5), connection.autoconnect-priority */
 const MAX_PRIORITY = 999;
@@ -40,12 +46,12 @@ const ESCAPED: Readonly<Record<string, string>> = { s: " ", n: "\n", r: "\r", t:
 
 /** Returns the networks that the gateway joins by itself, with the preferred one first. */
 export function knownProfiles(root: string): readonly Profile[] {
-  const paths = [STORED, VOLATILE]
-    .map((folder) => join(root, folder))
-    .filter((folder) => existsSync(folder))
-    .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
-    .filter((path) => path.endsWith(".nmconnection"))
-    .sort();
+  const filesIn = (folder: string) =>
+    existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
+  const paths = [
+    ...filesIn(join(root, STORED)).filter((path) => !IGNORED_NAME.test(basename(path))),
+    ...filesIn(join(root, VOLATILE)).filter((path) => path.endsWith(".nmconnection")),
+  ].sort();
 
   return paths.flatMap((path) => profileAt(path) ?? []).sort((one, other) => other.priority - one.priority);
 }

@@ -3,7 +3,7 @@
  *
  * @source NetworkManager 1.52: nm-settings-keyfile(5) for the profiles, and src/core/devices/wifi/nm-device-wifi.c
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { networkFacts } from "../../../deploy/firstBoot/networkFacts.ts";
 import { answerRequest } from "../../../deploy/wifi/answerRequest.ts";
@@ -73,7 +73,7 @@ export class FakeWifi implements NetworkManager {
 
   put(name: string, text: string | Buffer): void {
     mkdirSync(dirname(join(this.system.root, name)), { recursive: true });
-    writeFileSync(join(this.system.root, name), text);
+    writeFileSync(join(this.system.root, name), text, { mode: 0o600 });
   }
 
   text(name: string): string | null {
@@ -219,7 +219,10 @@ export class FakeWifi implements NetworkManager {
     const paths = folders
       .map((folder) => join(this.system.root, folder))
       .flatMap((folder) => (existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : []));
-    return new Map(paths.map((path) => [path, parsed(readFileSync(path, "utf8"))]));
+
+    // NetworkManager ignores a profile that other users can open.
+    const loaded = paths.filter((path) => (statSync(path).mode & 0o077) === 0);
+    return new Map(loaded.map((path) => [path, parsed(readFileSync(path, "utf8"))]));
   }
 }
 

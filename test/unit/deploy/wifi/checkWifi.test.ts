@@ -1,10 +1,10 @@
 /** The regular check of the Wi-Fi, and changes from the web UI, with a stand-in for NetworkManager. */
-import { rmSync } from "node:fs";
+import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { type FakeWifi, PowerCut, withFakeWifi } from "../../../support/deploy/fakeWifi.ts";
+import { type FakeWifi, PowerCut, STORED, withFakeWifi } from "../../../support/deploy/fakeWifi.ts";
 import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const OWN = "own edso-oak-1";
@@ -34,6 +34,30 @@ test("a router that is off for ten minutes is joined again at the next check", (
     gateway.routers.set("Home", { password: "the old password" });
     assert.equal([await gateway.run(), gateway.network, gateway.problems], [true, "Home", ""]);
     assert.equal([gateway.stored, gateway.text(PORTAL)], [[HOME], null]);
+  }));
+
+test("a profile whose file has no extension is joined again after a night without its router", () =>
+  atHome(async (gateway) => {
+    const folder = join(gateway.system.root, STORED);
+    renameSync(join(folder, "Home.nmconnection"), join(folder, "Home"));
+    gateway.restart();
+    gateway.routers.clear();
+    await gateway.run(10);
+
+    gateway.routers.set("Home", { password: "the old password" });
+    await gateway.run();
+    assert.is(gateway.network, "Home");
+  }));
+
+test("the screen lists 40 networks, and a known one is joined even if it is weaker than all of them", () =>
+  atHome(async (gateway) => {
+    gateway.routers.clear();
+    await gateway.run(10);
+
+    for (let flat = 1; flat <= 45; flat++) gateway.routers.set(`Flat ${flat}`, { password: null });
+    gateway.routers.set("Home", { password: "the old password" });
+    await gateway.run();
+    assert.equal([gateway.network, gateway.state.networks.length], ["Home", 40]);
   }));
 
 test("a phone keeps the gateway's own network open, but only for ten minutes", () =>
@@ -152,6 +176,11 @@ test("a gateway that never has a network keeps its own one open without a break"
     gateway.joinWithPhone();
     await gateway.run(60);
     assert.equal([gateway.network, gateway.text("proc/net/arp") === null], [OWN, false]);
+
+    // The manual's command for turning the network off removes this socket.
+    rmSync(join(gateway.system.root, "run/edso-wifi-request.sock"));
+    await gateway.run();
+    assert.is(gateway.network, null);
   }));
 
 const OWNERS_CHOICES = {

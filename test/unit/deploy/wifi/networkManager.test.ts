@@ -45,7 +45,6 @@ test("each network is listed once, strongest first, with its security", () => {
     ["Office", 60, 1, 0x288],
     ["Open", 50, 0, 0],
     ["", 90, 1, 0x188],
-    [Buffer.from([0xe9]), 90, 1, 0x188],
   ];
   assert.equal(networksOf(points), [
     "Mixed 80 wpa2",
@@ -53,6 +52,12 @@ test("each network is listed once, strongest first, with its security", () => {
     "Office 60 unsupported",
     "Open 50 open",
   ]);
+});
+
+test("a weak network and one whose name is not UTF-8 are found, because the gateway may know them", () => {
+  const flats = Array.from({ length: 45 }, (_, flat) => [`Flat ${flat}`, 60, 1, 0x188]);
+  const found = networksOf([...flats, ["Home", 30, 1, 0x188], [Buffer.from([0xe9]), 20, 1, 0x188]]);
+  assert.equal(found.slice(45), ["Home 30 wpa2", "\ufffd 20 wpa2"]);
 });
 
 test("the network that the adapter serves is not offered as one to join", () => {
