@@ -55,18 +55,25 @@ export async function planRecipients(
   const tenants = partOf(all, "tenant") as ReadonlyMap<SiteAccount, Partial<Tenant> | null>;
   const banks = partOf(all, "bank");
   const members = partOf(all, "member");
+
+  // The history gets only the values that really change, which is what an undo puts back.
   const stored = banks.size === 0 ? {} : await readBankDetails(accounting.dataDirectory);
   const values = all.flatMap(([account, change]) =>
     valuesChangedBy(accounting, account, change, stored[account]),
   );
+
+  // A change of bank details is noted, because it decides where the next SEPA file sends money.
   const redirections = values
     .filter(({ after }) => PAYMENT_FIELDS.some((field) => field in after))
     .map(({ account, after }) => ({ account, atMs: accounting.nowMs(), isNewIban: "iban" in after }));
+
+  // Deleted details must leave the history too, or it would keep a copy of them.
   const erased = all.filter(([, { tenant, bank }]) => tenant === null || bank === null).map(([one]) => one);
   const isErased = (account: string, field: string) => {
     if (field === "name" || field === "address") return tenants.get(account as SiteAccount) === null;
     return (MEMBER_FIELDS.includes(field) ? members : banks).get(account) === null;
   };
+
   const stage = async (change: AccountsChange) => {
     if (tenants.size > 0) await changeTenants(change, tenants, randomBytes);
     if (redirections.length > 0) await addBankChanges(change, redirections);
@@ -75,6 +82,8 @@ export async function planRecipients(
       changeMembers(change, accounting.community, members);
     if (erased.length > 0) await eraseFromHistory(change, isErased);
   };
+
+  // A list that changes nothing makes no entry in the history.
   const action = { ...actionOf(values, erased), ...origin };
   const hasNewCode = [...tenants].some(
     ([account, one]) => one?.code !== undefined || !accounting.tenants[account],

@@ -71,21 +71,31 @@ export async function fetchBackfill(
   const { context } = modules;
   const fetching = { ...modules, state: genesisState(context) };
   const lowest = snapshotBelow(base.height);
+
   // Fetch the state first, so that no blocks are downloaded from a peer that no longer has it.
   const unproven = lowest === 0 ? accept(null) : await fetchUnproven(fetching, lowest);
   if (unproven.kind !== "accept") return unproven;
+
+  // The blocks must lead to the first one that this gateway already trusts. That link proves them, and the state
+  // below them.
   const linked = await fetchLinked(modules, lowest, base);
   if (linked.kind !== "accept") return linked;
   const { parent, blocks } = linked.value;
   if (unproven.value === null) return recomputed(fetching, blocks);
+
   const { state, ...first } = { ...unproven.value, blockHash: parent.head };
   const proven = proveFirst(context, first, state);
   if (proven.kind !== "accept") return proven;
+
+  // In an earlier epoch, the stored membership history does not reach down to that state, so it is fetched too.
   const hasRosterHistory = epochAt(context.epochs, lowest) === epochAt(context.epochs, base.height);
   const history = hasRosterHistory ? accept([]) : await rosterHistoryTo(fetching, proven.value);
   if (history.kind !== "accept") return history;
+
+  // Every block is computed again from the proven state, as if it had just been decided.
   const above = await recomputed({ ...modules, state: proven.value }, blocks);
   if (above.kind !== "accept") return above;
+
   const snapshot = { height: lowest, blockHash: parent.head, state };
   return accept({
     blocks: [first, ...blocks],
@@ -134,9 +144,12 @@ async function fetchBlocks(
     const received = await ask(
       encodeSyncRequest({ ...BLANK_SUMMARY, knows, head: height(above + blocks.length) }, roster),
     );
+
     if (received === null) return ignore("PAST_NOT_GIVEN");
     const read = readSyncAnswer(received, roster.chainId, maxAnswerBytes);
     if (read.kind !== "accept") return read;
+
+    // The bytes are bounded, and an empty response ends the download, so that a peer cannot keep it going for ever.
     bytes += received.length;
     if (read.value.blocks.length === 0 || bytes > MAX_STRETCH_BYTES) return ignore("PAST_NOT_GIVEN");
     if (read.value.blocks.some(({ block }) => encodedBlockProtocolVersion(block) > knows))

@@ -48,6 +48,7 @@ export const MAX_WAIT_MS = 300_000;
  */
 export async function fetchSnapshot(from: FetchModules, above: Height): Promise<Verdict<ProvenSnapshot>> {
   const modules = { ...from, ask: askWithDeadline(from) };
+  // The first piece carries the proof, so a false snapshot is refused before the rest is downloaded.
   const first = await askPiece(modules, null, 0);
   if (first.kind !== "accept") return first;
   const { proof, height, totalBytes } = first.value;
@@ -55,11 +56,15 @@ export async function fetchSnapshot(from: FetchModules, above: Height): Promise<
   // [REJECT] snapshots that are too low would advance this gateway in small steps and make it skip the blocks
   // in between
   if (height <= above) return reject("SNAPSHOT_TOO_LOW", `height ${height}`);
+
+  // The voters may have changed since this gateway's head. The history says whose signatures the proof needs.
   const history = await fetchRosterHistory(modules, height);
   if (history.kind !== "accept") return history;
   const { voters, changes } = history.value;
   const block = validateSnapshotProof(modules.context, voters, height, proof);
   if (block.kind !== "accept") return block;
+
+  // The certified block has the state's hash, so the state itself need not be trusted.
   const encoded = await fetchRest(modules, first.value);
   if (encoded.kind !== "accept") return encoded;
   if (encoded.value.length !== totalBytes) return reject("SNAPSHOT_PIECE_OTHER", "length");
@@ -67,6 +72,7 @@ export async function fetchSnapshot(from: FetchModules, above: Height): Promise<
   if (proven.kind !== "accept") return proven;
   const inEpoch = validateEpochEnd(modules.context, proven.value);
   if (inEpoch.kind !== "accept") return inEpoch;
+
   // [REJECT] the snapshot has voters that the membership history does not confirm
   const state = validateRosterHistoryEnd(voters, proven.value);
   return state.kind === "accept" ? accept({ block: block.value, state: state.value, changes }) : state;
@@ -136,6 +142,7 @@ async function fetchRest(modules: FetchModules, first: SnapshotPiece): Promise<V
     // [REJECT] with such short pieces the download would never finish
     if (offset < totalBytes && bytes.length < MIN_PIECE_BYTES) return reject("SNAPSHOT_PIECE_SHORT");
   }
+
   return offset <= MAX_STATE_BYTES ? accept(joinBytes(...pieces)) : reject("SNAPSHOT_PIECE_OTHER", "length");
 }
 

@@ -125,15 +125,19 @@ function applyMapping(drafts: readonly Draft[], mapping: ColumnMapping | null): 
 }
 
 function applyHeadings(drafts: readonly Draft[]): FaultAdvice | null {
+  // The best headings come first, so that each field goes to the column that names it most surely. The user's own
+  // choice is never replaced.
   const known = drafts
     .flatMap((draft) => {
       const meaning = draft.by === "mapping" ? null : meaningOf(draft.heading);
       return meaning === null || !fitsValues(draft, meaning.field) ? [] : [{ draft, ...meaning }];
     })
     .sort((one, other) => one.rank - other.rank);
+
   for (const { draft, field, rank } of known) {
     const [first] = JOINED.includes(field) ? [] : holding(drafts, field);
     if (first === undefined) draft.field = field;
+    // A wrong guess of such a field would book wrong money, so two columns that disagree need the user's choice.
     else if (first.by === "heading" && DECISIVE.includes(field)) {
       const isPreferred = field === "date" && meaningOf(first.heading)?.rank !== rank;
       if (!isPreferred && draft.values.length > 0 && draft.values.join("\n") !== first.values.join("\n"))
@@ -143,9 +147,12 @@ function applyHeadings(drafts: readonly Draft[]): FaultAdvice | null {
         };
     }
   }
+
+  // Some banks put the payer's text into the booking text, and leave the reference empty.
   if (holding(drafts, "reference").every(({ values }) => values.length === 0))
     for (const draft of holding(drafts, "details"))
       if (draft.by === "heading" && BOOKING_TEXT.test(plainHeading(draft.heading))) draft.field = "reference";
+
   return null;
 }
 

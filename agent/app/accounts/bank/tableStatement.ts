@@ -189,11 +189,15 @@ function rowOf(cells: Cells, readers: Readers): StatementRow {
 }
 
 function signedAmount({ value }: Cells, { amount: read, mapping }: Readers): Parsed<bigint> {
+  // Banks fill the unused column with a zero or leave it empty, so only a digit above zero counts.
   const isDebit = /[1-9]/.test(value("debit"));
   if (isDebit && /[1-9]/.test(value("credit")))
     return { message: msg`has both a credit and a debit`, fix: msg`use a separate row for each` };
   const sum = read(value("amount") || (isDebit ? value("debit") : value("credit") || value("debit")));
   if (!("value" in sum)) return sum;
+
+  // A word that edso does not know could mean either direction, so it is refused unless the user has listed the
+  // debits.
   const word = value("direction");
   const listed = mapping?.debitValues?.some((one) => plainWord(one) === plainWord(word));
   const direction = listed
@@ -204,6 +208,8 @@ function signedAmount({ value }: Cells, { amount: read, mapping }: Readers): Par
       message: msg`has the unknown direction ${JSON.stringify(word)}`,
       fix: msg`name each value that means money going out with --debit-value`,
     };
+
+  // A debit may be written with or without its minus sign.
   return isDebit || direction === "debit" ? { value: -sizeOf(sum.value) } : sum;
 }
 

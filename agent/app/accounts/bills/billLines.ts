@@ -25,6 +25,7 @@ export function billLinesOf(
   return figures.lines.flatMap((charge) => {
     const { kind, wh, microCoins, cents, taxPercent, isSale } = charge;
     if (!isLedgerLine(charge)) return cents === 0 && wh === 0 ? [] : addedLine(charge, w);
+
     const own = prices.filter((price) => price.kind === kind && price.isSale === isSale);
     const whole: PriceLine = {
       kind,
@@ -33,6 +34,8 @@ export function billLinesOf(
       priceMicroCoins: null,
       days: kind === "standing" ? heldDays : 0,
     };
+
+    // Dates are shown only if they tell the lines apart, and a single line keeps the charge's own rounding.
     const hasDates = new Set(own.flatMap(({ part, dates }) => (part || !dates ? [] : `${dates}`))).size > 1;
     return (own.length === 0 ? [whole] : own).map((line, index) => ({
       label: line.part ? w.kinds[line.part] : labelOf(charge, w),

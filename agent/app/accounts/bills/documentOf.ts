@@ -22,6 +22,8 @@ export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocum
   const w = messagesOf(bill);
   const lines = billLinesOf(figures, w, bill.prices, (amount) => centsOf(amount, style));
   const nameOf = (point: string) => (Object.hasOwn(labels, point) && labels[point]) || point;
+
+  // A bill of an earlier release lacks the newer fields, so each of them has a default here.
   const old = replacedOf(bill) ?? corrected;
   return {
     ...copiedFigures(figures),

@@ -58,6 +58,8 @@ function meterEventsOf({ events: all }: SiteAccounts): MeterEvents {
 
 function rowsOf(events: readonly SiteEvent[], run: PointRun, name: string | undefined): readonly MeterRow[] {
   const { point, from, to, since } = run;
+
+  // The newest listing names the meters, so only the swaps after it can change them.
   const isOwn = (listed: ListedMeteringPoint) => listed.name === name;
   const listing = eventsOf({ events }, "listing").findLast(
     ({ at, points }) => at <= from && points.some(isOwn),
@@ -65,6 +67,8 @@ function rowsOf(events: readonly SiteEvent[], run: PointRun, name: string | unde
   const swaps = eventsOf({ events }, "meter-swap").filter(
     (one) => one.point === point && one.height > (listing?.height ?? 0) && one.swap.interval < to,
   );
+
+  // The run's registers are one flat list, in the order of the meters and their counters.
   const registers = (listing?.points.find(isOwn)?.meters ?? []).flatMap(({ serial, role }, meter) =>
     Array.from({ length: registerCount(role) }, (_, place) => ({
       serial,
@@ -73,10 +77,14 @@ function rowsOf(events: readonly SiteEvent[], run: PointRun, name: string | unde
       isOut: role === "generation" || place === 1,
     })),
   );
+
   return registers.flatMap(({ serial, meter, place, isOut }, index) => {
     const start = run.start[index];
     const end = run.end[index];
     if (start === undefined || end === undefined) return [];
+
+    // The run's values continue the old meter's count. A swap ends that meter's row, and shifts the rest to what the
+    // new meter's display shows.
     const closed: MeterRow[] = [];
     let row: MeterRow = { point, serial, isOut, from, to, start, end };
     for (const { swap, newSerial } of swaps.filter((one) => one.swap.meter === meter)) {
@@ -89,6 +97,7 @@ function rowsOf(events: readonly SiteEvent[], run: PointRun, name: string | unde
       const step = swap.interval >= since ? newStart - oldEnd : 0n;
       row = { ...row, serial: newSerial, start: row.start + step, end: row.end + step };
     }
+
     return [...closed, row];
   });
 }

@@ -195,11 +195,14 @@ async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readon
   const bills = [] as RunBill[];
   const inSeries = await numberingOfRun(source, request.nowMs);
   let number = source.lastNumber;
+
+  // The numbers must have no gaps, so only a bill that will really be issued takes one.
   for (const [index, part] of parts.entries()) {
     await pause();
     const { account } = part;
     const figures = drafted.bills[index] ?? null;
     const draft = await completeDraft(part, figures && inSeries(figures), pass);
+
     const decision = decideBill(part, draft, circumstancesOf(part, pass));
     switch (decision.kind) {
       case "skip":
@@ -220,6 +223,7 @@ async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readon
         number += 1;
         const bill = { ...inSeries(decision.bill), number, corrects: part.issued?.number ?? null };
         bills.push({ standing: "new", bill, part });
+        // The account's next bill opens with this one's balance, so it must be known before that bill is drafted.
         planned.set(account, (planned.get(account) ?? new Map()).set(part.from, bill));
         pass.furtherPeriods.push(...(await dependentBills(part, bill, source)));
         break;
@@ -228,6 +232,7 @@ async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readon
         decision satisfies never;
     }
   }
+
   return bills;
 }
 

@@ -100,6 +100,8 @@ function issuerWarnings(bills: readonly StatedBill[], { taxPercent }: BillSettin
   const isCharged = ({ figures }: Bill) =>
     figures.taxes.some(({ isSale, percent }) => !isSale && percent > 0);
   const sellers = bills.filter(sells);
+
+  // These are only warnings, because the issuer knows its tax duties better than edso does.
   const warnings = [
     taxed.some(({ taxDetails }) => taxDetails.issuerNumber === "") &&
       msg`a VAT invoice must state the issuer's tax number; enter it under Details, or set \`taxNumber\` in ${BILL_FILE_NAME}`,
@@ -115,6 +117,7 @@ function issuerWarnings(bills: readonly StatedBill[], { taxPercent }: BillSettin
       sellers.every(({ taxDetails }) => taxDetails.status !== "taxable") &&
       msg`${BILL_FILE_NAME} has a tax rate for sales, but none of these sellers is taxable, so their sales carry no VAT; see \`edso sepa details --help\``,
   ];
+
   return warnings.filter((warning) => typeof warning === "string");
 }
 

@@ -59,6 +59,8 @@ function newContentOf(bill: BillDocument): BillContent {
   const w = billMessages(bill.style);
   const isCredit = isCreditNote(bill);
   const title = bill.isInternal ? w.houseTitle : isCredit ? w.creditTitle : w.title;
+
+  // Only an amount that this bill asks for has a due date.
   const isDue = bill.terms !== null && !bill.isInternal && !bill.isCarriedForward && openCents(bill) > 0;
   return {
     w,

@@ -34,13 +34,17 @@ const MAX_LISTED_PAYMENTS = 40;
 /** Builds the summary: charges, previous balance, payments, and the amount that is due or in credit. */
 export function dueRows(bill: BillDocument, w: BillMessages): BillTable {
   const { totalCents, openingCents, balanceRoundingCents, dueCents, paymentsSince } = bill;
+  // These rows are derived from the stated totals, so that the table always adds up to the amount due.
   const open = openCents(bill);
   const since = centsIn(paymentsSince);
   const carried = open - dueCents - since;
   const paid = dueCents - totalCents - openingCents - balanceRoundingCents;
+
   const row = (label: Cell, cents: number): Row => ({ cells: [label, w.money(cents)] });
   const origin = openingNote(bill, w);
   const rounding = taxRoundingCents(bill);
+
+  // Purchases and sales are stated apart, because their VAT must not be offset.
   const charges = hasBothDirections(bill)
     ? [
         row(w.purchases, directionTotal(bill, "purchase").grossCents),
@@ -48,6 +52,7 @@ export function dueRows(bill: BillDocument, w: BillMessages): BillTable {
         rounding !== 0 && row(w.rounding, rounding),
       ]
     : [row(totalCents < 0 ? w.earned : w.cost, totalCents)];
+
   return tableOf(
     "due",
     [],

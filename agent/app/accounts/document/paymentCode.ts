@@ -29,9 +29,15 @@ export function paymentCodeText(bill: BillDocument): string | null {
   const cents = openCents(bill);
   if (number === null || bill.isInternal || style.currency !== "EUR" || cents <= 0 || cents > MAX_CENTS)
     return null;
+
+  // A household that scans the code would pay twice if the amount is also debited.
   if (!terms?.iban || terms.directDebit !== null) return null;
+
+  // A bank in SEPA outside the EEA needs its BIC.
   const area = sepaAreaOf(terms.iban);
   if (area === null || (area === "sepa" && terms.bic === null)) return null;
+
+  // Each field is one line, so a control character in the name would shift the IBAN. A longer text is not valid.
   const header = ["BCD", "002", "1", "SCT"];
   const payee = [terms.bic ?? "", terms.holder.replace(/\p{Cc}/gu, " "), terms.iban];
   const text = [...header, ...payee, `EUR${(cents / 100).toFixed(2)}`, "", terms.reference].join("\n");

@@ -82,6 +82,8 @@ export function whyFinal(action: Action): string | null {
 async function undoEntry(accounting: Accounting, { number, action }: HistoryEntry): Promise<UndoPlan> {
   const why = whyFinal(action);
   if (why !== null) throw notUndone(why);
+
+  // The kinds that are missing here are final, and were refused above.
   switch (action.kind) {
     case "recipients":
       return undoRecipients(accounting, action, number);

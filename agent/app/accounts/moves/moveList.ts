@@ -69,10 +69,14 @@ export async function parseMoveList(
 ): Promise<MoveList> {
   const { siteAccounts } = site;
   const { rows, columns, guessedEncoding } = parseTable(name, bytes, HEADINGS, ["flat", "to", "on"]);
+
+  // All dates of the file decide together whether the day or the month comes first.
   const readDate = dateReader(
     rows.flatMap(({ cells }) => [cells.on, cells.until]),
     order,
   );
+
+  // Faults are collected, so that the user can correct the whole list at once.
   const faults: ConfigFault[] = [];
   const moves: Move[] = [];
   const movesOut = rows.map((row) => {
@@ -84,11 +88,14 @@ export async function parseMoveList(
     const out = isOut ? moveOutOf(site, row, move?.from ?? null, take, readDate) : null;
     return { take, out, tenant: isOnlyOut ? leavingTenantOf(row, take) : {} };
   });
+
+  // Last days are judged after all moves in, because a later row may fill the flat.
   const tenancies = moves.reduce(withTenancy, (await readMoveHistory(site)).meant);
   const endings = movesOut.flatMap(({ take, out, tenant }) => {
     const vacancy = out && take("last day", vacancyAfter(siteAccounts, tenancies, out));
     return out && vacancy ? [...restated(tenancies, out, tenant), ...vacancy] : [];
   });
+
   if (faults.length > 0) throw new ConfigError("TABLE_INVALID", name, faults);
   const named = columns.map(({ heading, readAs }) => ({ heading, readAs: MEANINGS[readAs ?? ""] ?? readAs }));
   return { moves: [...moves, ...endings], columns: named, guessedEncoding };

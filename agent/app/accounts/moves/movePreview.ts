@@ -47,7 +47,9 @@ export function previewMoves(
   const { tenancies } = withSteps(siteAccounts, steps);
   const named = new Map<SiteAccount, Partial<Tenant>>();
   const rows: MoveRow[] = [];
+
   for (const { point, account, from, register, tenant } of moves) {
+    // A mistyped account number would give one tenant another's balance and bills.
     const known = named.get(account)?.name ?? tenants[account]?.name;
     if (known && tenant.name && !isSameName(known, tenant.name))
       return {
@@ -55,6 +57,8 @@ export function previewMoves(
         fix: msg`give each person their own account number; to change a name, use \`edso site tenant\``,
       };
     if (account !== HOUSE) named.set(account, { ...named.get(account), ...tenant });
+
+    // A move that the ledger already has needs no row, so a list can be imported again.
     const isNew = steps.some((step) => step.kind === "tenancy" && step.point === point && step.from === from);
     if (!isNew) continue;
     const next = tenancies.find((one) => one.point === point && one.from > from && one.account !== account);
@@ -69,6 +73,8 @@ export function previewMoves(
       registerWh: register === null ? null : Number(register),
     });
   }
+
+  // A changed name or address that no row shows is listed apart, so that nothing changes unseen.
   const details = [...named].flatMap(([account, tenant]) => {
     const before = { name: "", address: "", ...tenants[account] };
     const { name, address } = { ...before, ...tenant };
@@ -77,6 +83,7 @@ export function previewMoves(
     );
     return isShown || (name === before.name && address === before.address) ? [] : { account, name, address };
   });
+
   return { value: { rows, details, backdated: backdatedPostings(steps), named } };
 }
 

@@ -95,10 +95,14 @@ function doubtAbout(
   facts: DecisionFacts,
 ): QuestionReason | null {
   const { purpose } = open.match;
+
+  // Incoming money is an ordinary payment, unless it looks like a return whose payout edso cannot identify.
   if (open.amount > 0n)
     return purpose.isReturn && !(hasReference && open.row.isReturn && undoesPayout(open, account, facts))
       ? "money-returned"
       : null;
+
+  // Outgoing money may be any expense of the treasurer, so it needs a known payout or a payment that it reverses.
   const { kind, reversed, isFeeGuessed } = outgoingOf(open, account, facts);
   if (kind === "refund")
     return isPayout(open, account, facts) && (hasReference || purpose.isPayout || purpose.isEnergy)

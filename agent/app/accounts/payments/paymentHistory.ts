@@ -41,6 +41,7 @@ export function unclaimedPayments(
   earlier: readonly EarlierPayment[],
   typed: readonly EarlierPayment[],
 ): UnclaimedPayments {
+  // Equal payments on one day are counted, so that each of them can explain one row and no more.
   const byDate = new Map<string, Map<string, Map<bigint, number>>>();
   const amounts = (account: string, date: string) => byDate.get(date)?.get(account);
   const has = ({ account, date, amount }: Key) => (amounts(account, date)?.get(amount) ?? 0) > 0;
@@ -52,6 +53,8 @@ export function unclaimedPayments(
     );
     counts.set(amount, (counts.get(amount) ?? 0) + 1);
   }
+
+  // A typed payment often bears the day on which it was entered, which is after the bank's day.
   const neighbours = new Map<string, readonly string[]>();
   const entered = new Map<string, Set<string>>();
   for (const { account, date, amount } of typed)
@@ -63,6 +66,7 @@ export function unclaimedPayments(
         Date.parse(date) - Date.parse(key.date) <= ENTRY_DAYS * DAY_MS &&
         has({ ...key, date }),
     );
+
   return {
     claim: (key) => {
       const counts = amounts(key.account, key.date);
@@ -72,6 +76,7 @@ export function unclaimedPayments(
       return count > 0;
     },
     amountsOn: (account, date) => [...(amounts(account, date)?.keys() ?? [])],
+    // The nearest day is the likeliest, so the wider searches come last.
     nearby: (key, orderedOn) =>
       entryOf(neighbours, key.date, () => daysAround(key.date)).find((date) => has({ ...key, date })) ??
       enteredAfter(key) ??
@@ -85,6 +90,7 @@ export function unclaimedPayments(
 
 export function reversiblePayments(earlier: readonly EarlierPayment[]): ReversiblePayments {
   const byAccount = new Map<string, Map<bigint, EarlierPayment[]>>();
+
   const latest: ReversiblePayments["latest"] = (account, date, least, most = least) => {
     const byAmount = byAccount.get(account);
     const amounts = least === most ? [least] : [...(byAmount?.keys() ?? [])];
@@ -96,10 +102,13 @@ export function reversiblePayments(earlier: readonly EarlierPayment[]): Reversib
         null,
       );
   };
+
   const payouts = new Map<string, string[]>();
   const payoutDays = (account: string, size: bigint) => entryOf(payouts, `${account} ${size}`, () => []);
   const hasPayout = ({ account, date, amount }: Key) =>
     payoutDays(account, amount).some((day) => day <= date);
+
+  // Money that goes back out ends the newest equal payment before it, so that no payment is reversed twice.
   const add = (payment: EarlierPayment) => {
     const { account, date, amount } = payment;
     const equal = entryOf(
@@ -114,7 +123,9 @@ export function reversiblePayments(earlier: readonly EarlierPayment[]): Reversib
     } else if (at >= 0) equal.splice(at, 1);
     if (amount < 0n && payment.kind === "refund") payoutDays(account, -amount).push(date);
   };
+
   for (const payment of earlier.toSorted(inPostingOrder)) add(payment);
+
   return { add, latest, hasPayout };
 }
 

@@ -288,10 +288,17 @@ function bankRowOf(
   const { date, amount, row } = open;
   const booking = decision.kind === "book" ? decision.booking : null;
   const account = decision.kind === "already-booked" ? decision.account : (booking?.account ?? null);
+
+  // A row that was booked earlier has no booking now, so its fee follows from the original amount that the bank
+  // states.
   const fee = booking?.fee ?? (account === null ? 0n : -amount - (statedOriginal(open) ?? -amount));
+
+  // An order counts only for its own account. The id of an unknown one is kept, because it shows that a SEPA file is
+  // missing here.
   const order = row.order?.account === account ? row.order.endToEndId : null;
   const payer = accounts.get(account ?? candidatesOf(open.match)[0] ?? "");
   const unknownOrder = row.order === undefined && payer && orderIdIn(row, payer);
+
   return {
     date,
     cents: centsOf(amount, terms),

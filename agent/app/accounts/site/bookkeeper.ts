@@ -223,6 +223,8 @@ export class Bookkeeper {
       const lastDay = summary.files?.at(-1)?.from ?? summary.from;
       return summary.days && keyOf(lastDay) !== keyOf(summary.from) ? summary.days() : [summary];
     });
+
+    // Only neighbours with the same key are merged, so that the summaries stay in order and without gaps.
     const canMerge = ({ files, hasPrices }: StoredSummary) => files !== undefined && hasPrices === true;
     const groups: [StoredSummary, ...StoredSummary[]][] = [];
     for (const summary of divided) {
@@ -231,6 +233,8 @@ export class Bookkeeper {
         group.push(summary);
       else groups.push([summary]);
     }
+
+    // A group that is already one merged summary is not written again.
     const merged: StoredSummary[] = [];
     for (const group of groups) {
       const isDone = !canMerge(group[0]) || (group.length === 1 && group[0].days !== undefined);

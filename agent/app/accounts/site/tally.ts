@@ -58,24 +58,31 @@ export function addToTallies(tallies: Tallies, settled: SettledInterval): void {
   const { outcome, settlement, adjustments = [], charges = [], main } = settled;
   const add = (point: MemberId, kind: TallyKind, wh: bigint, amount = 0n) =>
     addSum(tallies, point, kind, { wh, amount });
+
+  // Energy is positive where a point takes it, and money is positive where a point receives it.
   for (const [place, { from, to, wh }] of outcome.trades.entries()) {
     const { paid = 0n, fee = 0n, carbon = 0n, received = 0n } = settlement?.trades[place] ?? {};
     add(to, "local", wh, -(paid + fee + carbon));
     add(from, "sold", -wh, received);
   }
+
   for (const [place, { member, kind, wh }] of outcome.residuals.entries()) {
     const { amount = 0n, carbon = 0n } = settlement?.residuals[place] ?? {};
     if (kind === "fed-in") add(member, kind, -wh, amount);
     else add(member, "supplier", wh, -(amount + carbon));
   }
   for (const { member, amount } of settled.grid?.rewards ?? []) add(member, "fed-in", 0n, amount);
+
+  // In a site, the house is the other side of late energy, so its tally gets the opposite entry.
   for (const { member, against, consumed, generated, amount } of adjustments) {
     add(member, "late", consumed - generated, amount);
     if (against === "house") add(MAIN_METERING_POINT, "late", generated - consumed, -amount);
   }
+
   for (const { member, wh } of main?.shares ?? []) add(member, "gap", wh);
   add(MAIN_METERING_POINT, "gap", main?.house ?? 0n);
   for (const { point, standing } of charges) add(point, "standing", 0n, -standing);
+
   for (const { reading } of settled.readings) addReading(tallies, reading);
   addPrices(tallies, settled);
 }

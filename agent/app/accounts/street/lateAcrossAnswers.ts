@@ -29,6 +29,9 @@ export async function lateEnergyWarnings(
 ): Promise<readonly string[]> {
   const times = answers.filter(({ sharing }) => isCommunity(sharing));
   const isInCommunity = (interval: number) => times.some(({ from, to }) => from <= interval && interval < to);
+
+  // Reading blocks is slow, so only a new bill that has late energy, or that ends where a community begins, is
+  // examined.
   const bills = planned
     .filter(
       ({ standing, part }) => standing === "new" && isHeld(street, part.from) && !isInCommunity(part.from),
@@ -37,11 +40,14 @@ export async function lateEnergyWarnings(
       ({ part, bill }) => isInCommunity(part.to) || bill.figures.lines.some(({ kind }) => kind === "late"),
     );
   if (times.length === 0 || bills.length === 0) return [];
+
+  // The late energy of a bill's last days may be settled after its end, so the search goes beyond it.
   const { ledger, genesis } = street;
   const first = await openingState(ledger, Math.min(...bills.map(({ part }) => part.from)));
   const end = Math.max(
     ...bills.map(({ part }) => part.to + (isInCommunity(part.to) ? SEARCHED_MS / genesis.intervalMs : 0)),
   );
+
   const warnings: string[] = [];
   for await (const { block } of readBlocks(ledger.source, first.height + 1, ledger.head.height)) {
     for (const { correction, outage, booked } of lateEntriesIn(block)) {
@@ -52,6 +58,8 @@ export async function lateEnergyWarnings(
         householdOf(street, one.part.account).keys.has(correction.member),
       )) {
         const command = `\`edso books adjust ${part.account}\``;
+        // The entry belongs to the time of its block, but the energy flowed earlier. Either side of the change can be
+        // the wrong one.
         if (part.from <= booked && booked < part.to && times.some(flowedIn))
           warnings.push(
             msg`bill ${printedNumber(bill.style, bill.number)} includes ${what}, when the street was a community; take back that time's share with ${command}`,
@@ -64,5 +72,6 @@ export async function lateEnergyWarnings(
     }
     if (block.header.to + 1 >= end) break;
   }
+
   return warnings;
 }

@@ -133,26 +133,34 @@ async function planTakeOver(
 ): Promise<TakeOverPlan> {
   const own = storedAccountsOf(street);
   const incoming = new StoredAccounts(join(own.directory, INCOMING), own.chainId);
+
+  // The former treasurer is asked first, so that no copy is fetched that would lack its newest changes.
   const binding = order.accounts === "own" || isConfirmation ? [] : (treasurer?.revisions ?? []);
   const { isComplete, unprotected } = await askFormer(order, binding[0]);
   const installs = await fetchAccounts(order, binding, own, incoming.directory);
+
   const taken = installs === null ? own : incoming;
   const has = await taken.numbers();
+  // The copy must not replace accounts that have issued more than it has.
   if (installs !== null && order.accounts === "current") await assertNoMoreThan(own, has);
   const { lastBill, lastSepaFile } = binding[0] ?? has;
   const replaces = installs !== null && (await own.pieces()).length > 0;
   const former = treasurer?.gateway ?? null;
   const replaced = replaces ? await destinationsOf(own, street).catch(() => null) : null;
+
+  // A gateway that the GridAdmin never confirmed could have entered any IBAN, so the payee in its copy is checked.
   const isFromUnconfirmed =
     installs !== null && former !== self && !hasConfirmation(incoming, former as MemberId, street);
   const payee = isFromUnconfirmed
     ? await checkPayee(street, taken, replaced?.iban ?? "", order.acceptedIbans ?? [])
     : { destinations: await destinationsOf(taken, street), unknownIbans: [], keepsSettings: false };
+
   return {
     former,
     installs,
     movesTo: replaces ? `accounts-replaced-${street.modules.nowMs()}` : null,
     has,
+    // The ledger's numbers count even if the copy lacks those bills, so that no number is used twice.
     last: {
       lastBill: Math.max(has.lastBill, lastBill),
       lastSepaFile: Math.max(has.lastSepaFile, lastSepaFile),

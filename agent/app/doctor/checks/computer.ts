@@ -67,13 +67,17 @@ export async function checkPorts(
   const wanted = listen.map((address) => Number(/\/tcp\/(\d+)/.exec(address)?.[1]));
   const listening = await machine.listening();
   const own = listening.filter(({ port }) => wanted.includes(port));
+
   if (status === null && own.length > 0)
     return [fail("TRANSPORT_LISTEN", `port ${own[0]?.port} is in use, but no agent responds`)];
   if (status !== null && own.length === 0 && !wanted.includes(0))
     return [warn("CONFIG_NOT_IN_USE", `the agent is not listening on port ${wanted.join(", ")}`)];
+
+  // Listening only on loopback is a fault only where it keeps the neighbours away.
   const isAlone = status !== null && !status.admission && status.voters.connected < status.voters.quorum;
   if (isAlone && own.length > 0 && own.every(({ isLoopback }) => isLoopback))
     return [warn("LISTEN_LOOPBACK")];
+
   const open = new Set(listening.flatMap(({ port, isLoopback }) => (isLoopback ? [] : [port])));
   return [ok(`open to the network: ${[...open].sort((a, b) => a - b).join(", ") || "none"}`)];
 }
