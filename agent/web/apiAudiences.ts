@@ -41,7 +41,6 @@ const AUDIENCES: Readonly<Record<keyof typeof ROUTES, Audience>> = {
   dso: "guests",
   frames: "guests",
   volumes: "guests",
-  volume: "guests",
   headers: "guests",
   pointers: "guests",
   changeAbove: "guests",
@@ -82,6 +81,8 @@ const AUDIENCES: Readonly<Record<keyof typeof ROUTES, Audience>> = {
   accounts: "street-keys",
   bids: "street-keys",
   grid: "street-keys",
+  // A statement archive has the whole state at both of its ends, with every home's registers and balance.
+  volume: "street-keys",
 };
 
 const MATCHERS = Object.entries(ROUTES).map(([name, { method, path }]) => ({

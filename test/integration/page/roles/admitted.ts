@@ -38,7 +38,7 @@ const ADMITTED: Readonly<Record<string, string>> = {
     GET /api/v1/dso, GET /api/v1/frames/{hash}, GET /api/v1/household/events, GET /api/v1/household/forecast
     GET /api/v1/household/lines, GET /api/v1/household/now, GET /api/v1/household/prices
     GET /api/v1/household/proofs/{reference}, GET /api/v1/household/street, GET /api/v1/household/sums
-    GET /api/v1/tariff, GET /api/v1/volumes, GET /api/v1/volumes/{height}, GET /metrics
+    GET /api/v1/tariff, GET /api/v1/volumes, GET /metrics
     GET /api/v1/household/community-trades`,
   "device change owner": `
     POST /api/v1/surplus/claim, POST /api/v1/surplus/withdraw`,
@@ -47,7 +47,7 @@ const ADMITTED: Readonly<Record<string, string>> = {
     GET /api/v1/profile, GET /api/v1/records, GET /api/v1/status, GET /api/v1/votes`,
   "look change": `
     GET /api/v1/accounts, GET /api/v1/bids, GET /api/v1/blocks, GET /api/v1/blocks/{height}, GET /api/v1/grid
-    GET /api/v1/intervals/{height}, GET /api/v1/states/{height}`,
+    GET /api/v1/intervals/{height}, GET /api/v1/states/{height}, GET /api/v1/volumes/{height}`,
   "change owner": `
     POST /api/v1/ballot, POST /api/v1/bid, POST /api/v1/changes/seen, POST /api/v1/condition
     POST /api/v1/meters/swap, POST /api/v1/offer, POST /api/v1/prices, POST /api/v1/proposal
