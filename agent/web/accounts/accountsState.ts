@@ -96,12 +96,9 @@ export function existingAccount({ recipients }: Accounting, typed: string): Site
   throw new EntryError("ENTRY_INVALID", { field: "account" });
 }
 
-/** Leaves a former treasurer only what the ledger shows to every member. */
+/** Only the treasurer sees the households' details and what they owe. */
 function withoutDetailsOfOthers(state: StoredState): StoredState {
-  if (state.otherTreasurer === null) return state;
-  const recipient = { name: "", address: "", ...NO_BANK_DETAILS };
-  const accounts = state.accounts.map((one) => ({ ...one, recipient, earlierTax: [], bill: null }));
-  return { ...state, accounts, batches: [], mailServer: null };
+  return state.otherTreasurer === null ? state : { ...state, accounts: [], batches: [], mailServer: null };
 }
 
 function accountStateReader(

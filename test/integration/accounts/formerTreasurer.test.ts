@@ -61,6 +61,7 @@ test("the former treasurer sees no details, gets no cancelled SEPA file, and del
     await withWebUi(street.street, { api, directory: former.data }, async ({ manager, changeAccounts }) => {
       const state = await manager.job("state", {});
       assert.equal([state.asksToDeleteAccounts, PERSONAL.test(JSON.stringify(state))], [true, false]);
+      assert.equal(state.accounts, [], "only the treasurer sees what each household owes");
       const reads = [
         ["history", { count: 50 }],
         ["items", { account: "0002" }],
