@@ -4,6 +4,7 @@
  * @source docs/reference/access.md, "The installer's access"
  */
 
+import { CLAIM_CODE_FILE_NAME } from "../../config/stored/claimCodeFile.ts";
 import { type OwnerChoices, OwnerError } from "../../config/stored/ownerFiles.ts";
 import { DAY_MS } from "../../core/units.ts";
 import type { RemoteAccess } from "../../ports/remoteAccess.ts";
@@ -29,8 +30,8 @@ export async function allowMeasurements({ files, audit }: OwnerAccess, fromMs: n
 }
 
 /**
- * Ends the setup code with its sessions, the logins of a prepared card and, unless the household keeps its updates, the
- * update keys. It can be repeated after a failure.
+ * Ends the setup code with its sessions, any owner code, the logins of a prepared card and, unless the household keeps
+ * its updates, the update keys. It can be repeated after a failure.
  *
  * @throws OwnerError `OWNER_INSTALLER_NOT_REMOVED`, `OWNER_UNWRITABLE`
  */
@@ -40,6 +41,9 @@ export async function removeInstaller(access: InstallerAccess, keepsUpdates: boo
   // The logins go first, because whoever has root could read the new setup code.
   const answer = await remote(keepsUpdates ? "remove-logins" : "remove-all");
   if (answer.kind === "failed") throw new OwnerError("OWNER_INSTALLER_NOT_REMOVED");
+
+  // An unused owner code never expires, and would let whoever has printed it replace the password.
+  await files.remove(CLAIM_CODE_FILE_NAME);
 
   await files.renewSetupCode();
   await access.endSetupSessions();

@@ -195,6 +195,7 @@ test("the owner sees the servers, and removes the installer only with the passwo
       ]);
 
       const code = await setupCodeIn(directory);
+      const ownerCode = await ownerCommand(directory, "code");
       const installer = await installerAt(url, directory);
       const remove = (password: string, keepsUpdates: boolean) =>
         owner.send(url, "owner/parties/remove-installer", { password }, { keepsUpdates });
@@ -206,6 +207,10 @@ test("the owner sees the servers, and removes the installer only with the passwo
       assert.equal([await remove(PASSWORD, true), requests], [null, ["remove-all", "remove-logins"]]);
       assert.is(await new Browser().send(url, "session", { code }), "PAGE_CODE_WRONG");
       assert.is((await installer.ask(url, "state")).body, null);
+
+      // The installer has printed this code for a household that then remembered its password.
+      const claim = { code: ownerCode, password: `new ${PASSWORD}` };
+      assert.is(await new Browser().send(url, "owner/claim", claim, { isOpen: false }), "PAGE_CODE_SPENT");
     });
   }));
 
