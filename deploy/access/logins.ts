@@ -40,9 +40,11 @@ export async function listLogins(root: string, nowMs: number): Promise<readonly 
 export async function removeLogins(root: string, nowMs: number): Promise<void> {
   for (const account of usableAccounts(root, nowMs)) {
     // A repeated call skips an expired account, so the expiry comes last.
-    await asUser(account, async () => {
-      for (const name of [...HOME_KEY_FILES, CONNECT_SETTINGS]) remove(join(root, account.home, name));
-    });
+    for (const name of [...HOME_KEY_FILES, CONNECT_SETTINGS])
+      await asUser(account, async () => remove(join(root, account.home, name))).catch((error: unknown) => {
+        // A file that was made with sudo stays, but opens nothing once its account has expired.
+        if (account.uid === 0) throw error;
+      });
     remove(join(root, SSH_KEYS, account.name));
 
     // An expired account is refused whatever else vouches for it. Root must not expire, because cron runs as root.

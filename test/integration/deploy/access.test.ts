@@ -181,6 +181,16 @@ test("a start turns cloud-init off and erases the hash in place, and reports a k
     assert.is(read("root/.ssh/authorized_keys"), before);
   }));
 
+test("a key that an account cannot delete does not keep that account open", () =>
+  withCard(async ({ root, ask, read }) => {
+    // The folder belongs to root if the installer has made it with sudo.
+    fs.chownSync(join(root, "home/installer/.ssh"), 0, 0);
+
+    assert.equal(await ask("remove-all"), done([], []));
+    assert.match(read("etc/shadow"), /^installer:!:\d+:0:99999:7::1:$/m);
+    assert.equal(fs.readdirSync(join(root, "home/installer/.config")), []);
+  }));
+
 test("an account's link leads root to no other file, and other computers keep their logins", () =>
   withCard(async ({ root, ask, read }) => {
     const folder = join(root, "home/installer/.ssh");
