@@ -105,7 +105,8 @@ test("a move ends the device keys of its flat, and no other key", () =>
           found.push((await ask("/api/v1/surplus", undefined, { authorization: `Bearer ${key}` })).status);
         return found;
       };
-      assert.equal(await statuses(), [200, 200, 200]);
+      await until("2025-03-29 11:00");
+      assert.equal(await statuses(), [200, 200, 200], "the move is in the ledger, but still ahead");
 
       await until("2025-03-29 14:00");
       nowMs = at("2025-03-29 14:00");

@@ -102,6 +102,13 @@ async function requestAndWithdraw(street: RewiredStreet, home: RewiredHome): Pro
   await withdrawRequest(home.access, await revisionOf(home));
   const view = await street.commands.until(home.name, () => metersView(home.access, true).catch(() => null));
   assert.equal([view.request, view.meters.length], [null, 1]);
+
+  // A setup session sees the meter without its measurements.
+  const masked = await street.commands.until(home.name, () =>
+    metersView(home.access, false).catch(() => null),
+  );
+  assert.is.not(view.meters[0]?.lastWh, null);
+  assert.equal([masked.meters[0]?.powerW, masked.meters[0]?.lastWh], [null, null]);
   return bytes;
 }
 

@@ -12,6 +12,8 @@ import * as assert from "uvu/assert";
 import { voteJournalAtStart } from "../../../../../agent/adapters/journal/voteJournalAtStart.ts";
 import { loadConfig } from "../../../../../agent/config/settings/load.ts";
 import { changeAccounts } from "../../../../../agent/config/stored/accountsStore.ts";
+import { storedClaimCode } from "../../../../../agent/config/stored/claimCodeFile.ts";
+import { shortCodeOf } from "../../../../../agent/core/membership/shortCode.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import { type CliOverrides, edso } from "../../../../support/commands/cliWorld.ts";
 import { REAL_DISK } from "../../../../support/storage/realDisk.ts";
@@ -218,15 +220,17 @@ backup(
   },
 );
 
-backup("restores onto a new SD card and keeps its setup code, even when a write fails", async () => {
+backup("restores onto a new SD card and replaces its setup code, unless a write fails", async () => {
   await withTemporaryDirectory(async (card) => {
     const own = ["claim-code", "page.json"];
-    for (const name of own) await writeFile(join(card, name), name);
+    const code = shortCodeOf(new Uint8Array(5));
+    for (const name of own) await writeFile(join(card, name), code);
     const args = ["restore", FORMAT_1, "--passphrase-file", FORMAT_1_PASSPHRASE, "--data", card];
     await edso(args, { ...REAL_DISK, loadIdentity: () => Promise.reject(new Error("no space")) });
-    assert.equal((await readdir(card)).sort(), own);
+    assert.equal([(await readdir(card)).sort(), await storedClaimCode(card)], [own, code]);
     assert.is((await edso(args, REAL_DISK)).exit, 0);
     for (const name of [...own, "keys", "edso.yaml"]) assert.ok(existsSync(join(card, name)), name);
+    assert.not.ok([code, null].includes(await storedClaimCode(card)));
   });
 });
 
