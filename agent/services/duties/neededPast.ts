@@ -7,7 +7,8 @@
 
 import { isBillingKeeper } from "../../core/ledger/chain/billingKeepers.ts";
 import type { Retention } from "../../core/ledger/chain/retention.ts";
-import { contextAt, rosterWithPendingChange } from "../../core/ledger/state/context.ts";
+import { contextAt } from "../../core/ledger/state/context.ts";
+import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
 import { BILLING_KEEP_DAYS } from "../../core/membership/keepDays.ts";
 import type { Height } from "../../core/units.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -46,8 +47,12 @@ export class NeededPast {
 
   /** Returns the fewest days of blocks to keep, whatever the policy says. */
   leastKeptDays(): number {
-    const isHandingOver = [...this.#wasKeeperAt.values()].includes(true) && this.#isMember();
-    const forStreet = this.#isKeeper() || isHandingOver ? BILLING_KEEP_DAYS : 0;
+    const isOrWasKeeper = this.#isKeeper() || [...this.#wasKeeperAt.values()].includes(true);
+    // After a move, this may be the last copy unless the treasurer is a home that stays.
+    const { state } = this.#modules.ledger;
+    const isNeeded = () =>
+      this.#isMember() || (state.treasurer && hasMovedOut(state, state.treasurer.gateway));
+    const forStreet = isOrWasKeeper && isNeeded() ? BILLING_KEEP_DAYS : 0;
     return Math.max(forStreet, this.#modules.leastKeptDays?.() ?? 0);
   }
 
@@ -95,15 +100,11 @@ export class NeededPast {
 
   #isKeeper(): boolean {
     const { context, ledger, enrolled } = this.#modules;
-    return isBillingKeeper(context, ledger.state, enrolled.id) && this.#isMember();
+    return isBillingKeeper(context, ledger.state, enrolled.id);
   }
 
-  /** A gateway that has left gets no more blocks, so its state would name it for ever. */
   #isMember(): boolean {
     const { ledger, enrolled } = this.#modules;
-    return (
-      ledger.next.roster.byId.has(enrolled.id) &&
-      !rosterWithPendingChange(ledger.state).removed.includes(enrolled.id)
-    );
+    return ledger.next.roster.byId.has(enrolled.id) && !hasMovedOut(ledger.state, enrolled.id);
   }
 }

@@ -117,4 +117,27 @@ test("after a handover the former deputy keeps its blocks, and a treasurer that 
   assert.equal(await needOf("dep6", later), { days: 800, isComplete: false });
 });
 
+test("a keeper that moves out keeps its blocks unless the treasurer stays, also before the first bill", async () => {
+  const daysAfter = async (...leavers: string[]) => {
+    const store = memoryStore(withArchives(whole));
+    const later = await paperLedger(context, store);
+    for (const member of leavers.map(idOf)) {
+      const wish: Wish = { content: { kind: "roster", change: { kind: "revoke", member } } };
+      for (const one of [wish, undefined, undefined, undefined])
+        await commitPaper(later, { intervals: [[]], wish: one });
+    }
+
+    const days = leavers.map(async (name) => {
+      const needed = new NeededPast({ context, store, ledger: later, enrolled: { name, id: idOf(name) } });
+      await needed.refresh();
+      return needed.leastKeptDays();
+    });
+    return Promise.all(days);
+  };
+
+  assert.equal(await daysAfter("dep1"), [800]);
+  assert.equal(await daysAfter("dep2"), [0]);
+  assert.equal(await daysAfter("dep1", "dep2"), [800, 800]);
+});
+
 test.run();
