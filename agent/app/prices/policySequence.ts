@@ -54,6 +54,9 @@ export async function refuseOutOfSequence(path: string, file: PolicyFile, signin
   if (fault !== null) throw refused(...fault);
 }
 
+const BILLS_NEED_BLOCKS =
+  "Unless `edso street treasurer` names a treasurer, or a gateway has bill.yaml, older periods can never be billed.";
+
 /** Returns what the signer should know about the street's policies that these replace. */
 export async function replacementLines(
   compiled: readonly Policy[],
@@ -73,7 +76,10 @@ export async function replacementLines(
     ...overlapped.map(({ version }) => `This replaces policy ${version}, which does not resume afterwards.`),
     ...[...moneyWarnings(first, street), ...followerWarnings(last, street)].map(({ says }) => says),
     ...(keepDays < keptBefore
-      ? [`Complete blocks will be kept for ${keepDays} days instead of ${keptBefore}; see keepDays.`]
+      ? [
+          `Complete blocks will be kept for ${keepDays} days instead of ${keptBefore}; see keepDays.`,
+          ...(street.isSite ? [] : [BILLS_NEED_BLOCKS]),
+        ]
       : []),
     ...(endsDated ? ["The new policy has no terms for dated prices, so they end."] : []),
   ];
