@@ -113,6 +113,34 @@ test("a member is not erased while a bill or a payment may need her details", ()
     assert.ok(filesWith(data, PERSONAL).includes("accounts/tenants.json"));
   }));
 
+test("a member is not erased while a late change of her bill is unsettled, and one after the erasure is listed", () =>
+  withLeaver(async ({ run, ok, settle, month, bill }) => {
+    await settle();
+    const review = async () => (await run("books", "review")).out.replace(/\s+/g, " ");
+    await month("2025-10", "2025-11", 150);
+    assert.match(await review(), /account 0002 no longer matches its inputs: its total changes by -30/);
+    assert.is(codeOf(await run("books", "erase", "2", "--yes")), "ACCOUNT_NOT_CLOSED");
+
+    await bill("2025-10", "2025-11", "--correct");
+    await ok("community payment 2 --paid-out 30 --yes");
+    await ok("books erase 2 --yes");
+    await month("2025-10", "2025-11", 200);
+    assert.match(await review(), /account 0002 no longer matches its inputs: its total changes by \+10/);
+  }));
+
+test("other members' texts keep a namesake's name, and the preview shows each one that changes", () =>
+  withLeaver(async ({ ok, settle, members }) => {
+    await settle();
+    await members(`account;name;metering point\n3;ZELDA MAIDENNAME-Hall;AT009\n`);
+    await ok("sepa details 2 --holder May");
+    for (const text of ["Refund for Zelda Maidenname-Hall", "Meter rent for May"])
+      await ok("books adjust 3 --credit 1 --yes --text", text);
+
+    const shown = (await ok("books erase 2 --yes")).replace(/\s+/g, " ");
+    assert.match(shown, '"Meter rent for May" of another account becomes "Meter rent for …"');
+    assert.match(await ok("books history"), "Refund for Zelda Maidenname-Hall");
+  }));
+
 test("an old list does not bring an erased member back, and a new member does not get her account", () =>
   withLeaver(async ({ data, ok, settle, members }) => {
     await settle();

@@ -7,7 +7,6 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { pause } from "../../../base/pausable.ts";
-import type { Tenants } from "../../../config/stored/tenantsFile.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { isOfEarlierRelease } from "./billChanges.ts";
 import {
@@ -50,7 +49,6 @@ export type Difference = {
 export type Reach = "recent" | "all";
 
 export type ComparedSource = BillInputs & {
-  readonly tenants: Tenants;
   /** Returns true if the energy or the holders of an older bill may have changed since its issue. */
   mayHaveChanged?(part: Part): boolean;
   /** Computes issued parts of one period again. A text says why one cannot be computed, and null that it is pruned. */
@@ -80,11 +78,9 @@ export async function findDifferences(
       differences.push(...(await differencesOf(source, part, redrafts[at] ?? null)));
   }
 
-  return differences
-    .filter(({ bill }) => !isErased(bill, source.tenants))
-    .sort(({ bill: one }, { bill: other }) => {
-      return one.figures.fromMs - other.figures.fromMs || Number(one.account) - Number(other.account);
-    });
+  return differences.sort(({ bill: one }, { bill: other }) => {
+    return one.figures.fromMs - other.figures.fromMs || Number(one.account) - Number(other.account);
+  });
 }
 
 async function olderParts(source: ComparedSource, account: string): Promise<readonly Part[]> {
@@ -161,9 +157,4 @@ function isRecent(
   { account, to }: Pick<Part, "account" | "to">,
 ): boolean {
   return ((issued.current(account).at(-1)?.to ?? to) - to) * genesis.intervalMs < RECENT_MS;
-}
-
-/** A recipient whose details were deleted cannot get another bill. */
-function isErased({ account, letter }: Bill, tenants: Tenants): boolean {
-  return letter.name !== "" && tenants[account as SiteAccount] === undefined;
 }

@@ -55,7 +55,16 @@ export async function planErasure(
   const unchanged = damaged.map(
     (name) => msg`The folder ${name} has earlier accounts that are damaged, and is not changed. Delete it.`,
   );
-  return { preview: [...effectTexts(accounting, account), ...unchanged, ...warnings], commit };
+  const ofOthers = await otherAccountsTexts(accounting, account);
+  return { preview: [...effectTexts(accounting, account), ...ofOthers, ...unchanged, ...warnings], commit };
+}
+
+/** A name can also be a common word, so the user sees what happens to the texts of other accounts. */
+async function otherAccountsTexts(accounting: Accounting, account: SiteAccount): Promise<readonly string[]> {
+  const changed = await stageErasure(trialChange(accounting.dataDirectory), account, []);
+  return [...changed].map(
+    ([before, after]) => msg`The text "${before}" of another account becomes "${after}".`,
+  );
 }
 
 /** Refuses while a bill, a reminder or a payout may still need the details, and otherwise returns warnings. */
@@ -82,6 +91,11 @@ async function assertClosed(accounting: Accounting, account: SiteAccount): Promi
       msg`account ${account} still has an open amount, or an order that waits for the bank`,
       msg`issue its last bill and record the payment, or write the amount off with an adjustment and a bill`,
     );
+  if (await hasLateChange(accounting, account))
+    throw notClosed(
+      msg`a bill of account ${account} no longer matches its inputs`,
+      msg`correct it as the review of the accounts says, and record the payment`,
+    );
 
   return end > (own.billedTo ?? "")
     ? [msg`No bill covers the last days of this account. A later bill for them would have no recipient.`]
@@ -99,6 +113,13 @@ async function hasOpenAmount(
   return isOpen || dueCents !== 0;
 }
 
+/** Such an amount is in no balance until a bill settles it. */
+async function hasLateChange(accounting: Accounting, account: SiteAccount): Promise<boolean> {
+  return (await accounting.differences("all")).some(
+    ({ bill, cents, taxCents }) => bill.account === account && (cents !== 0 || taxCents !== 0),
+  );
+}
+
 function effectTexts({ kind, tenants }: Accounting, account: SiteAccount): readonly string[] {
   const { name = "" } = tenants[account] ?? {};
   const recipient = `${account} ${name}`.trim();
@@ -114,6 +135,7 @@ function effectTexts({ kind, tenants }: Accounting, account: SiteAccount): reado
   return [
     msg`This erases the name, address, bank details, e-mail address and tax number of account ${recipient}, also from the history, the records of e-mails and the texts of its entries. It cannot be undone.`,
     msg`Issued bills and SEPA files stay as they are, because the law requires you to keep them, usually for ten years. Balances and the journal's amounts do not change.`,
+    msg`If a debit is returned or a bill needs a correction later, enter the name and address again from the issued bills.`,
     alsoKept,
     msg`Earlier backups, and the lists and downloads on your computer, still have everything.`,
     ...namesakes.map((other) => msg`Account ${other} has the same name, and keeps it.`),
@@ -129,11 +151,19 @@ function stageWithoutGateway(accounting: Accounting, account: SiteAccount, chang
 }
 
 /** Accounts are often replaced because they are damaged, and that must not prevent every later erasure. */
-function canStage(dataDirectory: string, stage: (change: AccountsChange) => Promise<void>): Promise<boolean> {
-  return stage({ dataDirectory, number: 0, files: new Map() }).then(
+function canStage(
+  dataDirectory: string,
+  stage: (change: AccountsChange) => Promise<unknown>,
+): Promise<boolean> {
+  return stage(trialChange(dataDirectory)).then(
     () => true,
     (error: unknown) => (isAgentError(error) ? false : Promise.reject(error)),
   );
+}
+
+/** Returns a change that is never stored. */
+function trialChange(dataDirectory: string): AccountsChange {
+  return { dataDirectory, number: 0, files: new Map() };
 }
 
 function notClosed(why: string, fix: string): BillingError {

@@ -26,19 +26,34 @@ const IDENTIFYING_FIELDS = ["name", "holder", "email", "iban"] as const;
 const WORD = /[\p{L}\p{M}\p{N}]+/gu;
 const LETTER = "[\\p{L}\\p{M}\\p{N}]";
 const SEPARATORS = "[^\\p{L}\\p{M}\\p{N}]*";
+/** This pattern never matches. */
+const NOTHING = "(?!)";
+
+type Identities = { readonly own: readonly string[]; readonly others: readonly string[] };
 
 /**
  * Adds every file that has personal data of the account to a change.
  *
  * @param bills all issued bills of these accounts
+ * @returns the texts of other accounts that change, each with what it becomes
  * @throws FileError if a file is damaged, because it may then still have that data
  */
 export async function stageErasure(
   change: AccountsChange,
   account: SiteAccount,
   bills: readonly BillEntry[],
-): Promise<void> {
-  const redact = redactorOf(account, await identifyingValues(change.dataDirectory, account));
+): Promise<ReadonlyMap<string, string>> {
+  const withoutNames = nameEraser(await identifyingValues(change.dataDirectory, account));
+  const ofOthers = new Map<string, string>();
+  const redact: Redact = (text, accounts) => {
+    // These texts say what kind of entry it is, so the amounts depend on them.
+    if (isOffLedger({ text }) || isReversal({ text })) return text;
+    if (accounts.includes(account)) return text && ERASED;
+
+    const erased = withoutNames(text);
+    if (erased !== text && accounts.length > 0) ofOthers.set(text, erased);
+    return erased;
+  };
   const ownBills = bills.filter((bill) => bill.account === account);
 
   await changeTenants(change, new Map([[account, null]]), randomBytes);
@@ -53,10 +68,11 @@ export async function stageErasure(
   await redactAdjustments(change, redact);
   await redactBillTexts(change, redact);
   await redactClosedEntries(change, redact);
+  return ofOthers;
 }
 
-/** Returns the names and addresses that the account has ever had, except those that another account has now. */
-async function identifyingValues(dataDirectory: string, account: string): Promise<readonly string[]> {
+/** Returns the names and addresses that the account has ever had, and those that the other accounts have now. */
+async function identifyingValues(dataDirectory: string, account: string): Promise<Identities> {
   const present = [await readTenants(dataDirectory), await readBankDetails(dataDirectory)].flatMap(
     (byAccount): [string, Values | undefined][] => Object.entries(byAccount),
   );
@@ -67,22 +83,29 @@ async function identifyingValues(dataDirectory: string, account: string): Promis
   const valuesOf = (values: Values | null | undefined) =>
     IDENTIFYING_FIELDS.map((field) => `${values?.[field] ?? ""}`);
   const own = [...present.flatMap(([one, values]) => (one === account ? [values] : [])), ...earlier];
-  const ofOthers = new Set(present.flatMap(([one, values]) => (one === account ? [] : valuesOf(values))));
-  return [...new Set(own.flatMap(valuesOf))].filter((value) => !ofOthers.has(value));
+  const others = present.flatMap(([one, values]) => (one === account ? [] : valuesOf(values)));
+  return { own: [...new Set(own.flatMap(valuesOf))], others };
 }
 
-/** The account's own texts are erased whole. In all others, its values are erased where they stand as whole words. */
-function redactorOf(account: string, values: readonly string[]): Redact {
+/** Erases the own values where they stand as whole words, unless they are, or are part of, another account's. */
+function nameEraser({ own, others }: Identities): (text: string) => string {
+  const named = wholeWords(own);
+  const namesakes = others.filter((value) => value.search(named) >= 0);
+  const kept = new Set(namesakes.map(lettersOf));
+
+  const either = wholeWords([...own, ...namesakes]);
+  return (text) => text.replace(either, (found) => (kept.has(lettersOf(found)) ? found : ERASED));
+}
+
+/** Matches any of the values, in any case and with any punctuation between their words. */
+function wholeWords(values: readonly string[]): RegExp {
   // A longer name comes first, because it may begin with a shorter one.
   const patterns = values
     .toSorted((one, other) => other.length - one.length)
     .flatMap((value) => value.match(WORD)?.join(SEPARATORS) ?? []);
-  const named = new RegExp(`(?<!${LETTER})(?:${patterns.join("|")})(?!${LETTER})`, "giu");
+  return new RegExp(`(?<!${LETTER})(?:${patterns.join("|") || NOTHING})(?!${LETTER})`, "giu");
+}
 
-  return (text, accounts) => {
-    // These texts say what kind of entry it is, so the amounts depend on them.
-    if (isOffLedger({ text }) || isReversal({ text })) return text;
-    if (accounts.includes(account)) return text && ERASED;
-    return patterns.length === 0 ? text : text.replace(named, ERASED);
-  };
+function lettersOf(text: string): string {
+  return (text.match(WORD) ?? []).join("").toLowerCase();
 }
