@@ -173,15 +173,13 @@ test("only an adjustment of an earlier release takes the place of a change withi
     assert.equal(await listed(accounts), []);
   }));
 
-test("a member whose details are erased is left out", () =>
+test("a member whose details are erased stays in the list, because the next run bills the change", () =>
   withChangingAccounts("community", "", async (accounts) => {
     await accounts.change("0001", { tenant: { name: "Ada", address: "1 Oak Road" } });
     await accounts.bill(0);
     await save(accounts, NEW_PRICE);
-    await accounts.change("0001", { tenant: { name: "" } });
-    assert.is((await listed(accounts)).length, 1, "an empty name is no erasure");
     await accounts.change("0001", { tenant: null });
-    assert.equal(await listed(accounts), []);
+    assert.is((await listed(accounts)).length, 1);
   }));
 
 test("the advice names a bill by its printed number", () =>
