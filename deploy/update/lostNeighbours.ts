@@ -80,11 +80,15 @@ export async function systemPostponement(
   const absences = status === null ? known : afterLook(known, status.neighbours ?? [], nowMs);
   const why = reasonToWait(status === null ? { ...absences, offline: [] } : absences, nowMs);
 
-  await store(path, known, {
-    ...absences,
-    waitingSinceMs: why === null ? null : (known.waitingSinceMs ?? nowMs),
-  });
+  const waitingSinceMs = known.waitingSinceMs ?? nowMs;
+  await store(path, known, why === null ? afterWait(absences, nowMs) : { ...absences, waitingSinceMs });
   return why;
+}
+
+/** Ends every neighbour's week, so that the restart does not wait again for what the installation has waited for. */
+function afterWait(absences: Absences, nowMs: number): Absences {
+  const lost = absences.lost.map((one) => ({ ...one, firstMs: Math.min(one.firstMs, nowMs - WAIT_MS) }));
+  return { ...absences, lost, waitingSinceMs: null };
 }
 
 /** A time in the future comes from a wrong clock, and must not cause an endless wait. */

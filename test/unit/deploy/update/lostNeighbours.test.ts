@@ -31,7 +31,9 @@ function freeNights(nights: number, isOffline: IsOffline): Promise<readonly numb
     const free = [];
     for (let night = 0; night < nights; night++) {
       for (let minute = 0; minute < TURN_MINUTE; minute += 5) await noteNeighbours(...look(night, minute));
-      if ((await systemPostponement(...look(night, TURN_MINUTE))) === null) free.push(night);
+      // The gateway asks before the installation, and again before the restart.
+      const isFree = async () => (await systemPostponement(...look(night, TURN_MINUTE))) === null;
+      if ((await isFree()) && (await isFree())) free.push(night);
       else for (const later of [0, 5, 10]) await noteNeighbours(...look(night, TURN_MINUTE + later));
     }
     return free;
