@@ -10,6 +10,8 @@ const SETTING = `${NETWORK_FILES}/wifi.conf`;
 const SOUND = { tree: `conffile ${SETTING} sound` };
 /** Like a faulty wpasupplicant, it ends the network only at the next boot. */
 const FAULTY = { tree: `conffile ${SETTING} faulty` };
+/** As on a Raspberry Pi, its installation replaces the kernel that the board starts, and its removal does not. */
+const kernel = (version: string) => ({ tree: `script postinst 'echo ${version} >/root/kernel8.img'` });
 
 const test = suite("the trial of the operating system's update");
 const first = await SystemWorld.start();
@@ -23,8 +25,10 @@ else {
   });
   declareUndoing(first);
   declareRestoredFiles(first);
+  declareStuckPackage(first);
   declarePowerCuts(first);
   declareRouters(first);
+  declareServers(first);
   declareNeighbours(first, second);
 }
 test.run();
@@ -77,8 +81,8 @@ function declareUndoing(gateway: SystemWorld): void {
 
 function declareRestoredFiles(gateway: SystemWorld): void {
   test("undoing removes new packages and settings, and restores the kernel that the board starts", async () => {
-    const kernel = (version: string) => ({ tree: `script postinst 'echo ${version} >/root/kernel8.img'` });
     await gateway.install("linux-image-1", "1", kernel("1"));
+    await gateway.install("raspi-firmware", "1", { tree: "script postinst 'echo copied >>/root/start.elf'" });
     await gateway.publish("linux-image-2", "1", kernel("2"));
     const tree = `${SOUND.tree}; conffile ${NETWORK_FILES}/new.conf`;
     await gateway.publish("wifi", "2", { field: "Depends: linux-image-2", tree: `${tree} faulty` });
@@ -86,6 +90,7 @@ function declareRestoredFiles(gateway: SystemWorld): void {
     await assertRestored(gateway);
     assert.is(await gateway.versionOf("linux-image-2"), null);
     assert.is(await gateway.world.read("/root/kernel8.img"), "1\n");
+    assert.is(await gateway.world.read("/root/start.elf"), "copied\n", "the firmware is not written again");
 
     await gateway.publish("wifi", "3", { field: "Depends: linux-image-2", tree: `${tree} sound` });
     await gateway.night();
@@ -108,14 +113,37 @@ function declareRestoredFiles(gateway: SystemWorld): void {
   });
 }
 
+function declareStuckPackage(gateway: SystemWorld): void {
+  test("a package that cannot be removed stops neither the rest of the undoing nor later updates", async () => {
+    await gateway.install("linux-image-1", "1", kernel("1"));
+    await gateway.publish("linux-image-3", "1", kernel("3"));
+    await gateway.publish("stuck", "1", { tree: "script prerm '[ -e /root/unstuck ]'" });
+    await gateway.publish("wifi", "2", { field: "Depends: linux-image-3, stuck", ...FAULTY });
+    await gateway.sh("dpkg --purge linux-image-2");
+    assert.equal(await gateway.night(), ["restart", "failure"], gateway.output);
+    assert.is(await gateway.world.read("/root/kernel8.img"), "1\n");
+
+    assert.equal([await gateway.run(), ...(await gateway.night())], ["failure", "restart", "done"]);
+    await assertRestored(gateway);
+    assert.match(await undoneText(gateway), "could not be restored: stuck");
+
+    await gateway.sh("touch /root/unstuck");
+    await gateway.publish("wifi", "3", SOUND);
+    await gateway.night();
+    assert.is(await gateway.versionOf("wifi"), "3", gateway.output);
+  });
+}
+
 function declarePowerCuts(gateway: SystemWorld): void {
   const cutIn = (name: string, action: string) =>
     `${FAULTY.tree}; script ${name} '[ "$1" != ${action} ] || { ${POWER_CUT}; }'`;
+  const repeatedCut = "echo >>/root/waits; [ $(($(wc -l </root/waits) % 20)) != 0 ] || kill -KILL 0";
 
   for (const [step, tree, onSleep] of [
     ["while it is unpacked", cutIn("preinst", "upgrade"), ""],
     ["while it is configured", cutIn("postinst", "configure"), ""],
     ["while the gateway waits for the network", FAULTY.tree, `[ -e /srv/online ] || { ${POWER_CUT}; }`],
+    ["every ten minutes without a network", FAULTY.tree, `[ -e /srv/online ] || { ${repeatedCut}; }`],
     ["while it is being undone", cutIn("postrm", "upgrade"), ""],
   ] as const)
     test(`an update that ends the network is undone after a power cut ${step}`, async () => {
@@ -149,8 +177,10 @@ function declareRouters(gateway: SystemWorld): void {
     assert.equal(await gateway.night(), ["restart", "failure"], gateway.output);
     assert.match(await undoneText(gateway), /undoing it did not help.*check the router/);
 
-    await gateway.sh("rm /root/router-off; connect");
+    await gateway.sh("rm /root/router-off; connect; : >/root/sleeps");
+    await gateway.world.put("/root/on-sleep", 'echo "$1" >>/root/sleeps');
     await gateway.night();
+    assert.match(await gateway.world.read("/root/sleeps"), /^\d+\n14400\n/, "it leaves out the first turn");
     assert.equal([await gateway.versionOf("wifi"), await undoneText(gateway)], ["2", ""]);
   });
 
@@ -165,6 +195,28 @@ function declareRouters(gateway: SystemWorld): void {
     await gateway.night();
     assert.equal([await gateway.versionOf("wifi"), await undoneText(gateway)], ["2", ""]);
   });
+}
+
+function declareServers(gateway: SystemWorld): void {
+  const list = "/etc/apt/sources.list.d/down.list";
+
+  for (const [name, contents, version] of [
+    ["keeps a sound update", SOUND, "2"],
+    ["undoes a faulty update, and skips it", FAULTY, "1"],
+  ] as const)
+    test(`a trial during which one of apt's servers is down ${name}`, async () => {
+      await gateway.publish("wifi", "2", contents);
+      assert.is(await gateway.run(), "restart");
+      await gateway.sh(
+        `echo 'deb [trusted=yes] copy:/srv/down ./' >${list}; echo 'Suite: a' >/srv/packages/Release`,
+      );
+      await gateway.boot();
+      await gateway.night();
+      await gateway.sh(`rm -f ${list} /var/lib/apt/lists/*Release`);
+
+      assert.is(await gateway.versionOf("wifi"), version, gateway.output);
+      assert.match(await undoneText(gateway), contents === SOUND ? /^$/ : /skips these versions/);
+    });
 }
 
 function declareNeighbours(first: SystemWorld, second: SystemWorld): void {
