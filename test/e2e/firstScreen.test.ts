@@ -3,7 +3,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { pageAssets } from "../../agent/web/shared/assets.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
-import { withFakeHome } from "../support/browser/fakeHome.ts";
+import { type FakeHome, withFakeHome } from "../support/browser/fakeHome.ts";
 import { DESK, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 import { FOREIGN_WH, fakeStreet } from "../support/fakes/fakeStreet.ts";
 
@@ -61,6 +61,58 @@ for (const [homes, offline, language, ...sentences] of STREETS)
       await withFakeHome(browser, { look: PHONE, language, ...fakeStreet(homes, offline), act })
     ).close();
   });
+
+test("tells a late reading, a street of one and a home without a vote from the usual case", async () => {
+  const four = fakeStreet(4);
+  const street: typeof four.figures.street = async (range) => ({
+    ...(await four.figures.street(range)),
+    homes: [{ name: "oak-1", gaveWh: 0, gotWh: 0, isSilent: true }],
+    pairs: [],
+  });
+  const act: FakeHome["act"] = async (tab, tell) => {
+    await tab.sees("Your meter reading did not arrive in time for these trades.");
+
+    tell({
+      ...four.first,
+      voters: { total: 2, quorum: 2, connected: 2 },
+      confirmedBy: ["oak-1", "oak-2"],
+    });
+    await tab.sees("2 of 2 voting homes confirmed them.");
+    await tab.sees("is an elected home. Just enough homes are online");
+  };
+  const figures = { ...four.figures, street };
+  await (await withFakeHome(browser, { look: PHONE, language: "en-GB", ...four, figures, act })).close();
+
+  const alone = { ...fakeStreet(1), act: (tab: Tab) => tab.sees("Your street has no other home.") };
+  await (await withFakeHome(browser, { look: PHONE, language: "en-GB", ...alone })).close();
+});
+
+test("a saving from before the street became unregistered does not wait for a registration", async () => {
+  const home = fakeStreet(2);
+  const tariff = async () => ({ ...((await home.agent.tariff!()) as object), sharing: "unregistered" });
+  const act = async (tab: Tab) => {
+    await tab.sees("Saved today");
+    assert.match(await tab.evaluate("document.body.innerText"), /1\.16\s+compared with your supplier/);
+  };
+  await (
+    await withFakeHome(browser, { look: PHONE, language: "en-GB", ...home, agent: { tariff }, act })
+  ).close();
+});
+
+test("names a recall only beside the block that followed it", async () => {
+  const home = fakeStreet(4);
+  const mandate = { kind: "recall", signedBy: ["oak-1", "oak-2", "oak-3"] };
+  const since = (sinceHeight: number) =>
+    ({ ...home.first, office: { ...home.first.office, mandate, sinceHeight } }) as FakeHome["first"];
+  const act: FakeHome["act"] = async (tab, tell) => {
+    await tab.sees("3 homes have just voted to replace the previous DSO.");
+    tell(since(49));
+    await tab.sees("The DSO (distribution system operator) is an elected home. The others check");
+  };
+  await (
+    await withFakeHome(browser, { look: PHONE, language: "en-GB", ...home, first: since(50), act })
+  ).close();
+});
 
 test.run();
 

@@ -76,7 +76,7 @@ async function cheat(tab: Tab, directory: string, log: () => string): Promise<vo
   await tab.sees("tried to charge you €0.85 for 5.0\u00a0kWh that it never delivered.");
   await tab.sees("Nobody paid for the invented sale.");
   await tab.sees("homes have just voted to replace the previous DSO");
-  await tab.press("Gateways’ logs");
+  await tab.press("Technical log");
   await tab.sees("RECOMPUTED_OTHERWISE");
   assert.equal(await pageFlaws(tab), []);
 
@@ -90,7 +90,7 @@ async function cheat(tab: Tab, directory: string, log: () => string): Promise<vo
     assert.ok(trades.length > 0 && trades.every(({ wh }) => wh < 5_000), home);
   }
 
-  await tab.does("Verify your entry", "Verify entry");
+  await tab.does("Verify a real amount", "Verify entry");
   await tab.sees("This entry was verified");
 }
 

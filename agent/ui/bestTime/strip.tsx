@@ -19,7 +19,7 @@ const PRICES_END = 144;
 const HEIGHT = 164;
 /** The least range of the bars, so that a street with little power does not look as if it had plenty. */
 const LEAST_RANGE_W = 3_000;
-/** A smaller shortfall is rounded to zero. */
+/** A smaller surplus or shortfall would be rounded to zero. */
 const LEAST_SHOWN_W = 50;
 /** The share of the range that each side of the zero line keeps for a label. */
 const LABEL_SHARE = 0.25;
@@ -83,11 +83,14 @@ function hourText({ hours, advice, settled }: Outlook, at: number, page: Props):
     at === 0 && fromMs === hour.fromMs && toMs === hour.toMs ? texts.now : `${clock(fromMs)}–${clock(toMs)}`;
   const isLimited = (advice.kind === "consumption" || advice.kind === "generation") && fromMs < advice.toMs;
   const what =
-    hour.spareW !== null
-      ? texts[hour.spareW <= -LEAST_SHOWN_W ? "short" : "spare"](power(Math.abs(hour.spareW)), at > 0)
-      : texts[isLimited ? "limited" : "unknown"];
+    hour.spareW === null ? texts[isLimited ? "limited" : "unknown"] : spareText(hour.spareW, at > 0, texts);
   const priceText = hour.source === "own" ? texts.earns[hour.part ?? "all"] : texts.price[hour.source];
   return [what, hour.price === null ? when : `${when} · ${priceText(page.price(hour.price))}`];
+}
+
+function spareText(spareW: number, isExpected: boolean, texts: Props["texts"]): string {
+  if (Math.abs(spareW) < LEAST_SHOWN_W) return texts.balanced(isExpected);
+  return texts[spareW < 0 ? "short" : "spare"](power(Math.abs(spareW)), isExpected);
 }
 
 function Strip(props: Props & { readonly description: string }): VNode {

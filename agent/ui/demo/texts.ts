@@ -28,7 +28,7 @@ export const en = {
   plug: "Plug the meter in",
   stop: "Stop the DSO",
   start: (name: string) => `Start ${name}`,
-  welcome: "Your street shares power without a company in the middle. One home, the DSO, computes the trades, and the others check them.",
+  welcome: "Your street shares power without a company in the middle. Each home has a small computer, its gateway. One is elected as DSO and computes the trades, and the others check them automatically.",
   running: {
     "next-interval": "The quarter hour is ending, and every home is reading its meters …",
     cheat: "The DSO is adding an invented sale to the next trades. The other homes have not been told …",
@@ -42,13 +42,13 @@ export const en = {
   cheated: ({ time, name, victim, charge, energy }: Cheat) => `At ${time}, ${name}, the DSO, tried to charge ${victim ?? "you"} ${charge === null ? "" : `${charge} `}for ${energy} that it never delivered.`,
   refused: (names: string) => `${names} checked its figures and refused them.`,
   replaced: (dso: string) => `The street elected ${dso} as DSO instead. Nobody paid for the invented sale.`,
-  silent: (time: string, former: string) => `At ${time}, no trades came from ${former}, the DSO.`,
+  silent: (time: string, former: string) => `At ${time}, ${former}, the DSO, failed to compute the trades.`,
   elected: (names: string, dso: string) => `${names} elected ${dso}, which computed them instead.`,
   missing: (names: string) => `No meter reading came from ${names}, so only the other homes traded.`,
   late: (names: string) => `The meters of ${names} kept counting, and the street has now settled that energy late.`,
-  entry: "Verify your entry",
+  entry: "Verify a real amount",
   health: "Open Health",
-  log: "Gateways’ logs",
+  log: "Technical log",
 };
 
 // biome-ignore format: one text per line
@@ -70,7 +70,7 @@ export const de: typeof en = {
   plug: "Zähler anschließen",
   stop: "DSO stoppen",
   start: (name) => `${name} starten`,
-  welcome: "Ihre Gemeinschaft teilt Strom ohne Firma dazwischen. Ein Haushalt, der DSO, berechnet den Handel, und die anderen prüfen ihn.",
+  welcome: "Ihre Gemeinschaft teilt Strom ohne Firma dazwischen. Jeder Haushalt hat einen kleinen Computer, sein Gateway. Eines wird zum DSO gewählt und berechnet den Handel, und die anderen prüfen ihn automatisch.",
   running: {
     "next-interval": "Die Viertelstunde endet, und jeder Haushalt liest seine Zähler ab …",
     cheat: "Der DSO fügt dem nächsten Handel einen erfundenen Verkauf hinzu. Die anderen wissen nichts davon …",
@@ -88,7 +88,7 @@ export const de: typeof en = {
   elected: (names, dso) => `${names} haben ${dso} gewählt, den Handel stattdessen zu berechnen.`,
   missing: (names) => `Von ${names} kam kein Zählerstand, daher haben nur die anderen gehandelt.`,
   late: (names) => `Die Zähler von ${names} haben weitergezählt, und diese Energie ist jetzt nachträglich abgerechnet.`,
-  entry: "Ihre Buchung prüfen",
+  entry: "Echten Betrag prüfen",
   health: "Status öffnen",
-  log: "Protokolle der Gateways",
+  log: "Technisches Protokoll",
 };

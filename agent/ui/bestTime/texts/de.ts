@@ -11,6 +11,7 @@ export const deBestTime = (place: "Gemeinschaft" | "Hausgemeinschaft"): BestTime
   best: "Beste Zeit",
   spare: (power, isExpected) => `${isExpected ? "Etwa " : ""}${power} in der ${place} übrig`,
   short: (power, isExpected) => `Der ${place} fehlen ${isExpected ? "etwa " : ""}${power}`,
+  balanced: (isExpected) => `In der ${place} ist ${isExpected ? "voraussichtlich " : ""}nichts übrig`,
   limited: "Für Sie gilt eine Begrenzung",
   unknown: `Der Überschuss der ${place} ist noch nicht bekannt`,
   price: {

@@ -10,6 +10,7 @@ export const enBestTime = (place: "street" | "building") => ({
   best: "Best time",
   spare: (power: string, isExpected: boolean) => `${isExpected ? "About " : ""}${power} to spare in your ${place}`,
   short: (power: string, isExpected: boolean) => `Your ${place} is ${isExpected ? "about " : ""}${power} short`,
+  balanced: (isExpected: boolean) => `Your ${place} ${isExpected ? "should have" : "has"} no power to spare`,
   limited: "A limit applies to your home",
   unknown: `Your ${place}’s surplus is not known yet`,
   price: {

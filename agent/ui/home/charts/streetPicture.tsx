@@ -82,7 +82,7 @@ export function HouseIcon({ house, height }: Readonly<{ house: House; height: nu
 export function roleText({ isOnline, isDso, hasConfirmed }: House): string {
   if (!isOnline) return t.street.offline;
   if (isDso) return t.street.hasComputed;
-  return hasConfirmed ? t.street.hasChecked : "";
+  return hasConfirmed ? t.street.hasConfirmed : "";
 }
 
 export function Tick(): VNode {

@@ -67,11 +67,16 @@ function Saving({ live, sums }: LiveProps & { readonly sums: PeriodSums }): VNod
   const money = moneyOf(sums, minorUnit());
   const { toNeighbours = 0, fromNeighbours = 0 } = sums.energyWh;
 
-  const [title, figure, note] = isOnlyPossible(money)
-    ? [texts.possible, amount(money.wouldSave ?? 0), texts.notes.unregistered]
-    : money.saved === null
-      ? [texts.shared, energy(toNeighbours + fromNeighbours), texts.withNeighbours]
-      : [texts.saved, amount(money.saved), texts.notes[billingOf(live) ?? "plain"]];
+  // The street's answer may have changed today. A real saving does not wait for a registration.
+  const billing = billingOf(live) ?? "plain";
+  const condition = billing === "unregistered" && money.saved ? "plain" : billing;
+
+  const [title, figure, note] =
+    condition === "unregistered" && isOnlyPossible(money)
+      ? [texts.possible, amount(money.wouldSave ?? 0), texts.notes.unregistered]
+      : money.saved === null
+        ? [texts.shared, energy(toNeighbours + fromNeighbours), texts.withNeighbours]
+        : [texts.saved, amount(money.saved), texts.notes[condition]];
   return (
     <div class="headline">
       <h2>{title}</h2>

@@ -1,6 +1,7 @@
 /** The street on the Now screen: this home's last trades, who has computed them, and who has confirmed them. */
 
 import type { VNode } from "preact";
+import type { StreetView } from "../../../api/household/accounts.ts";
 import { energy } from "../../shared/format.ts";
 import { type House, housesOf } from "../charts/houses.ts";
 import { DsoBadge, StreetPicture, Tick } from "../charts/streetPicture.tsx";
@@ -25,7 +26,7 @@ export function Street({ live }: LiveProps): VNode {
     <section class={isAnswering(live) ? "street-card" : "street-card old"}>
       <h2>{trades === null ? t.street.title : `${t.street.title}, ${intervalText(live, trades.from)}`}</h2>
       <p class={trades === null ? "quiet" : "lead"}>
-        {trades === null ? waitingText(live, code) : tradesText(houses)}
+        {trades === null ? waitingText(live, code) : tradesText(houses, trades.homes)}
       </p>
       <StreetPicture houses={houses} height={live.home.height} />
       <Settlement live={live} />
@@ -35,14 +36,19 @@ export function Street({ live }: LiveProps): VNode {
 
 /** Says who has settled the last interval, and what happens if that gateway fails. Its marks explain the picture. */
 export function Settlement({ live }: LiveProps): VNode {
-  const { name, dso, voters, confirmedBy = [], recallVotes } = live.home;
+  const { name, dso, voters, neighbours = [], confirmedBy = [], recallVotes } = live.home;
   const outlook = dsoOutlook(live.home, live.health);
   const count = confirmedBy.length;
   const isConfirmed = count > 0 && outlook !== "alone";
+  const hasHomeWithoutVote = neighbours.length >= voters.total;
 
   // A recall shows better than the usual sentence that the DSO can be replaced.
   const recall = recallVotes !== undefined && t.street.recalled(recallVotes);
-  const notes = [recall, !(recall && outlook === "replaceable") && t.street.outlook[outlook]];
+  const isUsual = !recall && (outlook === "replaceable" || outlook === "needed");
+  const notes = [
+    isUsual ? t.street.dso : recall,
+    !(recall && outlook === "replaceable") && t.street.outlook[outlook],
+  ];
 
   return (
     <div class="settlement">
@@ -52,7 +58,7 @@ export function Settlement({ live }: LiveProps): VNode {
           {isConfirmed ? `, ${t.street.and} ` : "."}
           {isConfirmed && (
             <span>
-              <Tick /> {t.street.confirmedBy(count, Math.max(count, voters.total))}
+              <Tick /> {t.street.confirmedBy(count, Math.max(count, voters.total), hasHomeWithoutVote)}
             </span>
           )}
         </p>
@@ -62,7 +68,11 @@ export function Settlement({ live }: LiveProps): VNode {
   );
 }
 
-function tradesText(houses: readonly House[]): string {
+function tradesText(houses: readonly House[], homes: StreetView["homes"]): string {
+  const [own, ...others] = houses;
+  if (homes.some(({ name, isSilent }) => isSilent && name === own?.name)) return t.street.noReading;
+  if (others.length === 0) return t.street.noNeighbour;
+
   const sentences = (["soldWh", "boughtWh"] as const).flatMap((side) => {
     const partners = houses.filter((house) => house[side] > 0);
     if (partners.length === 0) return [];
