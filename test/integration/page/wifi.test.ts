@@ -1,7 +1,9 @@
 /** The routes for the Wi-Fi, through the real socket to the service's own code. */
+import { Hono } from "hono";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
+import { leadToWifiScreen } from "../../../agent/web/wifi/wifiRoutes.ts";
 import { withServedWifi } from "../../support/deploy/servedWifi.ts";
 import { type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 
@@ -51,5 +53,17 @@ test("the address on the label leads to the screen", () =>
   withPage({}, async ({ url }) => {
     assert.is((await fetch(`${url}/wifi`, { redirect: "manual" })).headers.get("location"), "/#/wifi");
   }));
+
+test("only in the gateway's own network does another site lead to the screen", async () => {
+  const app = new Hono().use(leadToWifiScreen("oak-1"));
+  const targetOf = async (localAddress: string, host: string) =>
+    (await app.request("/", { headers: { host } }, { incoming: { socket: { localAddress } } })).headers.get(
+      "location",
+    );
+
+  assert.is(await targetOf("::ffff:10.42.0.1", "portal.test"), "http://10.42.0.1/#/wifi");
+  assert.is(await targetOf("::ffff:10.42.0.1", "10.42.0.1"), null);
+  assert.is(await targetOf("192.168.1.50", "portal.test"), null);
+});
 
 test.run();
