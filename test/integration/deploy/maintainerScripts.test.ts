@@ -11,13 +11,14 @@ import {
 } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { writeControl } from "../../../deploy/deb/control.ts";
 import { PackageTree } from "../../../deploy/deb/packageTree.ts";
 import { systemFiles } from "../../../deploy/deb/systemFiles.ts";
 import { runTool } from "../../../deploy/runTool.ts";
+import { HOTSPOT } from "../../../deploy/wifi/profiles.ts";
 import { writeDeb } from "../../support/deploy/writeDeb.ts";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
 import { DebianRoot } from "./debianRoot.ts";
@@ -84,6 +85,20 @@ else {
     assert.is(root.read(JOURNAL), "[Journal]\n");
   });
 
+  test("the gateway's own network is closed if no remaining program would close it", async () => {
+    const root = await installedOn("pi");
+    mkdirSync(dirname(join(root.path, HOTSPOT)), { recursive: true });
+    const staysOpen = async (...args: string[]) => {
+      writeFileSync(join(root.path, HOTSPOT), "");
+      await root.dpkg(...args);
+      return existsSync(join(root.path, HOTSPOT));
+    };
+
+    assert.ok(await staysOpen("--install", deb));
+    assert.not.ok(await staysOpen("--install", await buildPackage("0.4.0")));
+    assert.not.ok(await staysOpen("--remove", "edso"));
+  });
+
   test("another computer gets the web UI, and keeps its own journal, watchdog and time servers", async () => {
     assert.equal(present(await installedOn("pc"), [...WEB_UI, POWER_SAVING, ...SETTINGS]), WEB_UI);
   });
@@ -91,14 +106,14 @@ else {
 
 test.run();
 
-async function buildPackage(): Promise<string> {
+async function buildPackage(version = "1.0.0"): Promise<string> {
   const tree = new PackageTree();
   const script = readFileSync(join(ROOT, "deploy/deb/files/libexec/pi-settings"));
   await tree.put("usr/lib/edso/libexec/pi-settings", script, 0o755);
   for (const { from, to, mode } of systemFiles(ROOT))
     await tree.put(to, readFileSync(join(ROOT, from)), mode);
-  await writeControl(tree, { version: "1.0.0", architecture: "arm64", epochSeconds: 0 }, ROOT);
-  return writeDeb(tree, join(work, "edso.deb"));
+  await writeControl(tree, { version, architecture: "arm64", epochSeconds: 0 }, ROOT);
+  return writeDeb(tree, join(work, `edso-${version}.deb`));
 }
 
 async function installedOn(computer: "pi" | "pc"): Promise<DebianRoot> {
