@@ -85,6 +85,19 @@ function withSitePage(
   });
 }
 
+test("of the API keys, only one for the whole street sees the flats' devices in the present state", () =>
+  withTemporaryDirectory(async (directory) => {
+    const household = { ...householdIn(directory), ...BUILDING };
+    await withPage({ directory, household }, async ({ ask }) => {
+      const seesCar = async (right: "home" | "look") => {
+        const authorization = `Bearer ${await household.files.newKey(right, right)}`;
+        const { body } = await ask("/api/v1/household/now", undefined, { authorization });
+        return JSON.stringify(body.home).includes("car-of-flat-2");
+      };
+      assert.equal([await seesCar("home"), await seesCar("look")], [false, true]);
+    });
+  }));
+
 test("a move ends the device keys of its flat, and no other key", () =>
   withBilledHouse(async ({ directory, past, ok, until }) => {
     const at = (local: string) => houseInterval(local) * past.modules.context.genesis.intervalMs;
