@@ -163,8 +163,8 @@ export class LiveStreet {
   }
 
   /**
-   * A new term begins without ballots, so the next recall could elect the visitor's gateway, and "Stop the DSO" would
-   * then stop the dashboard. The neighbours therefore vote for each other again, in the block of the recall.
+   * A new term begins without ballots, so the next election could choose the visitor's gateway, and "Stop the DSO"
+   * would then stop the dashboard. The neighbours therefore vote for each other again, in the first block of each term.
    */
   async #castBallots(): Promise<void> {
     const neighbours = [...this.#agents.keys()].filter((place) => place !== this.#street.own);
@@ -203,7 +203,11 @@ export class LiveStreet {
       changes.some(({ state }) => state === "waiting") ||
       policies.some(({ from }) => from > nextInterval && from <= nextInterval + PRICES_WITHIN);
     this.#skipsLeft = Math.max(0, this.#skipsLeft - 1);
-    if (this.#isSkipping) await this.endInterval();
+    if (!this.#isSkipping) return;
+
+    // A term also ends by itself, after a simulated day.
+    if ((await agent.dso()).candidates.some(({ place }) => place === "term-over")) await this.#castBallots();
+    await this.endInterval();
   }
 
   /** Skips to the next boundary, and then past the grace period for readings. */
