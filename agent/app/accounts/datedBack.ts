@@ -5,12 +5,12 @@
  */
 
 import type { Bill } from "../../api/printed/bills.ts";
+import { groupsOf } from "../../base/groupsOf.ts";
 import { changeInForce, otherValues, withDatedValues } from "../../config/policy/billingDetails.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { settingsOn } from "../../config/policy/datedSettings.ts";
 import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { type Accounting, firstUnbilledDay, todayOf } from "./accounting.ts";
-import { groupsOf } from "./bills/priceLines.ts";
 import { firstDayOf, periodSettings } from "./bills/runParts.ts";
 
 /** Returns the newest of today's values that an issued bill from a day on does not have. */

@@ -8,11 +8,11 @@
  * @source docs/reference/accounts.md, "Files"
  */
 
+import { groupsOf } from "../../base/groupsOf.ts";
 import { conversionsOf } from "../../config/policy/datedSettings.ts";
 import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { nullIfLost } from "../accounts/bills/billFiles.ts";
 import type { IssuedSeries } from "../accounts/bills/issuedSeries.ts";
-import { groupsOf } from "../accounts/bills/priceLines.ts";
 import {
   EARLY_PAYMENT_MS,
   isOf,

@@ -1,16 +1,16 @@
 /** Finds what each member of a community owes today, and whether the next month can be billed. */
 
+import { groupsOf } from "../../base/groupsOf.ts";
 import { withPauses } from "../../base/pausable.ts";
+import { totalOf } from "../../base/totalOf.ts";
 import { converted, settingsOn } from "../../config/policy/datedSettings.ts";
 import { type BankDetails, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { taxStatusOn } from "../../config/stored/taxStatus.ts";
 import { todayOf } from "../accounts/accounting.ts";
 import type { AccountsOverview } from "../accounts/accountingViews.ts";
 import { centsOf } from "../accounts/bills/figures.ts";
-import { groupsOf } from "../accounts/bills/priceLines.ts";
 import { ONLY_OPEN } from "../accounts/books/accountRecords.ts";
 import { dayOf } from "../accounts/books/movement.ts";
-import { totalOf } from "../accounts/site/tally.ts";
 import { accountsOf, type Community, INTERVAL_MS } from "./community.ts";
 import { type DaySpan, dateOfDay, dayAt, dayNumber, monthStartOf } from "./days.ts";
 import { energyReader, type PointEnergy } from "./memberEnergy.ts";

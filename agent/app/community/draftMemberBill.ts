@@ -2,18 +2,19 @@
 
 import type { Bill, PriceLine } from "../../api/printed/bills.ts";
 import type { Doubt } from "../../api/printed/community.ts";
+import { groupsOf } from "../../base/groupsOf.ts";
+import { totalOf } from "../../base/totalOf.ts";
 import { converted } from "../../config/policy/datedSettings.ts";
 import type { BankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { msg } from "../../input/message.ts";
 import { centsOf, taxedLines, taxesOf } from "../accounts/bills/figures.ts";
 import { amountOf } from "../accounts/bills/ownLines.ts";
-import { groupsOf } from "../accounts/bills/priceLines.ts";
 import type { Part } from "../accounts/bills/runParts.ts";
 import { taxDetailsOf } from "../accounts/bills/taxDetails.ts";
 import type { Movement } from "../accounts/books/movement.ts";
 import { paymentTermsOf } from "../accounts/document/paymentTerms.ts";
 import { paymentReference } from "../accounts/paymentReference.ts";
-import { sumOf, totalOf } from "../accounts/site/tally.ts";
+import { sumOf } from "../accounts/site/tally.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
 import { type DaySpan, dateOfDay, dayAt, overlapOf, overlaps } from "./days.ts";

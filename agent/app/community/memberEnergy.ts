@@ -5,10 +5,10 @@
  */
 
 import type { Doubt } from "../../api/printed/community.ts";
+import { groupsOf } from "../../base/groupsOf.ts";
 import type { CommunityFile, Holding } from "../../config/stored/communityFile.ts";
 import { kwhText } from "../../core/units.ts";
 import { msg } from "../../input/message.ts";
-import { groupsOf } from "../accounts/bills/priceLines.ts";
 import { QUALITIES } from "../operator/operatorFile.ts";
 import { BALANCE_TOLERANCE } from "../operator/reconcile/checkAllocation.ts";
 import { type DaySpan, dateOfDay, dayNumber, overlapOf, overlaps, spanText } from "./days.ts";

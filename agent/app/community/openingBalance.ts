@@ -5,12 +5,12 @@
  */
 
 import type { Bill } from "../../api/printed/bills.ts";
+import { totalOf } from "../../base/totalOf.ts";
 import { converted } from "../../config/policy/datedSettings.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
 import { dateAt } from "../../input/calendar.ts";
 import { centsOf, microCoinsPerCent } from "../accounts/bills/figures.ts";
 import { dayOf, type Movement } from "../accounts/books/movement.ts";
-import { totalOf } from "../accounts/site/tally.ts";
 import type { Community } from "./community.ts";
 
 /** Returns what a member owed when the accounts started, and a day on which its currency applied. */

@@ -6,6 +6,7 @@
 
 import type { Bill } from "../../api/printed/bills.ts";
 import type { Doubt } from "../../api/printed/community.ts";
+import { groupsOf } from "../../base/groupsOf.ts";
 import { mapPausably, withPauses } from "../../base/pausable.ts";
 import { type BankDetailsByAccount, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { gatewayOf } from "../../config/stored/communityFile.ts";
@@ -29,7 +30,6 @@ import {
   readOtherBills,
 } from "../accounts/bills/otherSource.ts";
 import { type Drafts, planRun, type Run, type RunRequest } from "../accounts/bills/planRun.ts";
-import { groupsOf } from "../accounts/bills/priceLines.ts";
 import { type Part, without } from "../accounts/bills/runParts.ts";
 import { byAccount, type Since } from "../accounts/books/accountRecords.ts";
 import { taxedAdjustments } from "../accounts/books/adjustmentTax.ts";

@@ -6,6 +6,7 @@
 
 import { basename } from "node:path";
 import type { ImportedFile, OperatorImportPreview } from "../../api/printed/community.ts";
+import { groupsOf } from "../../base/groupsOf.ts";
 import { mapPausably, type Pausable, pause, withPauses } from "../../base/pausable.ts";
 import type { OperatorImport } from "../../config/stored/communityRecords.ts";
 import { hashOf } from "../../core/hash.ts";
@@ -13,7 +14,6 @@ import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { msg } from "../../input/message.ts";
 import type { CommunityAccounting, NamedFile } from "../accounts/accounting.ts";
 import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
-import { groupsOf } from "../accounts/bills/priceLines.ts";
 import type { Commit } from "../accounts/commitChange.ts";
 import type { Progress } from "../ledger/source.ts";
 import type { OperatorFile } from "../operator/operatorFile.ts";

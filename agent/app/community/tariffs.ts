@@ -4,6 +4,7 @@
  * @source docs/reference/community.md, "Prices"
  */
 
+import { groupsOf } from "../../base/groupsOf.ts";
 import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { tariffNamed } from "../../config/policy/datedSettings.ts";
@@ -11,7 +12,6 @@ import type { TaxStatus } from "../../config/stored/taxStatus.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
 import { msg } from "../../input/message.ts";
 import { type Supply, saleTaxPercentOf, taxPercentOf } from "../accounts/bills/figures.ts";
-import { groupsOf } from "../accounts/bills/priceLines.ts";
 import { type DaySpan, spanText } from "./days.ts";
 import { type PointEnergy, whIn } from "./memberEnergy.ts";
 

@@ -10,7 +10,7 @@ import { type Observation, observationOf } from "../../core/installation/observa
 import type { Installation } from "../../core/installation/rules.ts";
 import { type Evidence, findingsOf, NO_EVIDENCE, withObservation } from "../../core/installation/verdict.ts";
 import type { Fuel } from "../../core/membership/meterRoles.ts";
-import { HOUR_MS } from "../../core/units.ts";
+import { DAY_MS } from "../../core/units.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { MeterSample } from "../../ports/meter.ts";
 import type { MeteredMeter } from "../metering/meterReader.ts";
@@ -35,7 +35,7 @@ const SAMPLES_PER_READ_OUT = 4;
 /** All meters of a home are read in every interval, and those of a site's bus take turns. */
 const METERS_PER_BUS = 4;
 /** No solar plant exports for this long without a pause. */
-const DAY_MS = 24 * HOUR_MS;
+const LONGEST_SOLAR_EXPORT_MS = DAY_MS;
 
 /** Keeps the evidence about each meter's installation for as long as the agent runs. */
 export class InstallationWatch {
@@ -70,7 +70,7 @@ export class InstallationWatch {
   /** Returns one fault for each confirmed finding. */
   faults(): readonly FoundFault[] {
     const { meters, genesis } = this.#modules;
-    const perDay = DAY_MS / (genesis.intervalMs * genesis.timeLapse);
+    const perDay = LONGEST_SOLAR_EXPORT_MS / (genesis.intervalMs * genesis.timeLapse);
     return meters().flatMap((one) =>
       findingsOf(this.#known.get(keyOf(one.meter))?.evidence ?? NO_EVIDENCE, perDay).map((finding) => {
         const { code, why, fix } = findingText(finding);

@@ -1,7 +1,6 @@
 /** Decides whether the night can explain an inverter's silence. */
-import { HOUR_MS, type UnixMs } from "../../core/units.ts";
+import { DAY_MS, HOUR_MS, type UnixMs } from "../../core/units.ts";
 
-const DAY_MS = 24 * HOUR_MS;
 /**
  * The local times between which an inverter is expected to be awake on every day of the year. The end is early,
  * because an inverter that switches off before it has a warning all night, and in northern Sweden the sun sets

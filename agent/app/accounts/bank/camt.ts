@@ -6,11 +6,11 @@
  */
 
 import type { Pausable } from "../../../base/pausable.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { microCoinsOf } from "../../../core/market/coins.ts";
 import { isDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import { elementsAt, readXml, textAt, type XmlElement } from "../../../input/xmlElements.ts";
-import { totalOf } from "../site/tally.ts";
 import { checkRowCount, invalidFile, type Section } from "./sections.ts";
 import { BANK_CHARGES, EMPTY_ROW, ibansIn, oneLine, type RowStatus, type StatementRow } from "./statement.ts";
 

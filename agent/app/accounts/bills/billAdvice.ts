@@ -1,6 +1,7 @@
 /** Finds what the issuer should know about the bills of a run. */
 
 import { isDeepStrictEqual } from "node:util";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { settingsOn } from "../../../config/policy/datedSettings.ts";
@@ -25,7 +26,6 @@ import { counterWarnings } from "./counterWarnings.ts";
 import type { KeptDetail } from "./decideBill.ts";
 import { differenceList } from "./differenceTexts.ts";
 import type { Run, RunBill } from "./planRun.ts";
-import { groupsOf } from "./priceLines.ts";
 import { firstDayOf, periodSettings, ratesFor } from "./runParts.ts";
 import { hasStatusChange, taxWarnings } from "./taxDetails.ts";
 

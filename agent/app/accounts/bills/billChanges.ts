@@ -2,8 +2,8 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { Bill, Figures } from "../../../api/printed/bills.ts";
-import { totalOf } from "../site/tally.ts";
-import { groupsOf } from "./priceLines.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { roundingShareOf, withRoundingShare } from "./runRounding.ts";
 
 /**

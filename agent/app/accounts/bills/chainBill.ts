@@ -5,6 +5,7 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { conversionsOf, converted } from "../../../config/policy/datedSettings.ts";
@@ -14,7 +15,6 @@ import { BillingError } from "../billingError.ts";
 import { asPayment, dayOf, type Movement, type Valuation } from "../books/movement.ts";
 import { isOffLedger } from "../books/reservedTexts.ts";
 import { centsIn } from "../document/billDocument.ts";
-import { totalOf } from "../site/tally.ts";
 import { billMessages } from "./billMessages.ts";
 import { microCoinsPerCent, taxesOf, taxPercentOf } from "./figures.ts";
 import { type LateChanges, ledgerClosing } from "./lateChanges.ts";

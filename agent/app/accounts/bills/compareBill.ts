@@ -7,6 +7,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { Bill } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { converted } from "../../../config/policy/datedSettings.ts";
 import type { BankDetails, BankDetailsByAccount } from "../../../config/stored/bankDetailsFile.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
@@ -19,7 +20,6 @@ import { taxesOf } from "./figures.ts";
 import { RECENT_MS } from "./issuedSeries.ts";
 import { isLedgerLine } from "./lineOrigin.ts";
 import { amountOf, CANCELLATION, cancellingLines, type Line } from "./ownLines.ts";
-import { groupsOf } from "./priceLines.ts";
 import { type Calendar, issuedPart, type Part, ratesFor } from "./runParts.ts";
 import { taxDetailsOf } from "./taxDetails.ts";
 

@@ -6,6 +6,7 @@
  */
 
 import type { CounterWarning } from "../../../api/printed/counterWarnings.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { type Adjustment, readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
 import { MISMATCH_REPORTS_FILE, mismatchReportsFile } from "../../../config/stored/mismatchReportsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
@@ -20,7 +21,6 @@ import type { Accounting } from "../accounting.ts";
 import type { BillsPreview } from "../accountingViews.ts";
 import { pointName, staysIn } from "../site/siteAccounts.ts";
 import type { Run } from "./planRun.ts";
-import { groupsOf } from "./priceLines.ts";
 
 type LedgerAccounting = Exclude<Accounting, { kind: "community" }>;
 

@@ -1,6 +1,7 @@
 /** Words the list of differences for a saved change, a run of bills and the review. */
 
 import type { Finding } from "../../../api/printed/booksReview.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { printedNumber } from "../../../input/billNumbers.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
@@ -11,7 +12,6 @@ import { timeOf } from "../books/movement.ts";
 import { correctCommand, signedAmountText } from "../books/reviewAdvice.ts";
 import type { Difference } from "./findDifferences.ts";
 import type { RunBill } from "./planRun.ts";
-import { groupsOf } from "./priceLines.ts";
 
 /** A changed price can concern thousands of bills, and only the review names all of them. */
 const MAX_NAMED_BILLS = 20;

@@ -6,11 +6,11 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { Bill, PriceLine } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { timeOf } from "../books/movement.ts";
 import { centsOf, taxesOf } from "./figures.ts";
 import { amountOf, feeLines, type Line } from "./ownLines.ts";
-import { groupsOf } from "./priceLines.ts";
 import type { Part } from "./runParts.ts";
 
 /**

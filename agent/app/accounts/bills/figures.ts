@@ -7,6 +7,8 @@
  */
 
 import type { Figures } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { BankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { TaxStatus } from "../../../config/stored/taxStatus.ts";
@@ -19,10 +21,9 @@ import { MAIN_METERING_POINT } from "../../../core/membership/meteringPoints.ts"
 import { CHARGE_KINDS } from "../../../core/site/chargeKinds.ts";
 import { type CalendarUnit, dateAt } from "../../../input/calendar.ts";
 import { accountsOf, pointName, type SiteAccounts, settledPart, staysIn } from "../site/siteAccounts.ts";
-import { type Sum, sumOf, totalOf } from "../site/tally.ts";
+import { type Sum, sumOf } from "../site/tally.ts";
 import { PAID_KINDS, type PeriodUsage, sumOfKinds, type UsageItem } from "../site/usage.ts";
 import { meterRows } from "./meterRows.ts";
-import { groupsOf } from "./priceLines.ts";
 import { withRoundingShare } from "./runRounding.ts";
 import { taxDetailsOf } from "./taxDetails.ts";
 

@@ -6,6 +6,7 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { pause } from "../../../base/pausable.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { isOfEarlierRelease } from "./billChanges.ts";
@@ -22,7 +23,6 @@ import {
 import { taxesOf } from "./figures.ts";
 import { RECENT_MS } from "./issuedSeries.ts";
 import { amountOf } from "./ownLines.ts";
-import { groupsOf } from "./priceLines.ts";
 import { issuedPart, type Part } from "./runParts.ts";
 
 export type Difference = {

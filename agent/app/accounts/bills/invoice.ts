@@ -7,6 +7,7 @@
  */
 
 import type { CrossCheck, Figures } from "../../../api/printed/bills.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { addTo, greatest } from "../../../core/integers.ts";
 import { NAMED_ACCOUNTS, type NamedAccount } from "../../../core/market/accounts.ts";
@@ -20,7 +21,6 @@ import type { IntervalIndex } from "../../../core/units.ts";
 import type { LateExcess } from "../lateExcess.ts";
 import { bookingOf, holdersAt } from "../site/balances.ts";
 import { ALL_TIME, accountsOf, daysIn, summariesIn } from "../site/siteAccounts.ts";
-import { totalOf } from "../site/tally.ts";
 import { type PeriodUsage, sumOfKinds } from "../site/usage.ts";
 import { centsOf } from "./figures.ts";
 import { meterRows } from "./meterRows.ts";

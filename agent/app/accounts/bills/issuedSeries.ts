@@ -1,13 +1,13 @@
 /** The issued bills of a street or a site. Reading them needs no blocks. */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
 import type { IssuedEntry } from "../../../config/stored/issuedBillsFiles.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { DAY_MS, type IntervalIndex } from "../../../core/units.ts";
 import { billLostError, loadBill } from "./billFiles.ts";
-import { groupsOf } from "./priceLines.ts";
 
 /** A debit without a mandate can be returned for 13 months. Older bills matter only as a balance. */
 export const RECENT_MS = 400 * DAY_MS;

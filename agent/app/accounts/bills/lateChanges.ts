@@ -6,9 +6,9 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { continues, type Movement, unlistedMovements, type Valuation } from "../books/movement.ts";
 import { isOffLedger } from "../books/reservedTexts.ts";
-import { totalOf } from "../site/tally.ts";
 import { isOwnLine } from "./lineOrigin.ts";
 import { amountOf, type Line } from "./ownLines.ts";
 

@@ -5,6 +5,8 @@
  */
 
 import type { Bill, Figures } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { converted } from "../../../config/policy/datedSettings.ts";
 import { microCoinsOf } from "../../../core/market/coins.ts";
@@ -12,10 +14,8 @@ import { DAY_MS } from "../../../core/units.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import { dayOf, timeOf, type Valuation } from "../books/movement.ts";
-import { totalOf } from "../site/tally.ts";
 import { billMessages } from "./billMessages.ts";
 import { centsOf, microCoinsPerCent, taxPercentOf } from "./figures.ts";
-import { groupsOf } from "./priceLines.ts";
 
 export type Line = Figures["lines"][number];
 

@@ -7,6 +7,7 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { Bill, BillsView } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { pause } from "../../../base/pausable.ts";
 import type { Tenants } from "../../../config/stored/tenantsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
@@ -30,7 +31,6 @@ import {
   keptDetailsOf,
 } from "./decideBill.ts";
 import { numberingOfRun } from "./numbering.ts";
-import { groupsOf } from "./priceLines.ts";
 import {
   alignedPeriod,
   type Calendar,

@@ -1,6 +1,7 @@
 /** Groups energy charges by their price. */
 
 import type { PriceLine } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { MAX_PRICES, type Sum, sumOf } from "../site/tally.ts";
 
 /** Energy at one price. As in the ledger, `amount` is negative for a charge. */
@@ -41,14 +42,4 @@ function lineOf(items: readonly [PricedItem, ...PricedItem[]], price: bigint | n
     microCoins: `${-amount}`,
     ...(first && last && { dates: [first, last] }),
   };
-}
-
-/** Groups items by a key, in the order of each group's first item. */
-export function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string): [Item, ...Item[]][] {
-  const groups = new Map<string, [Item, ...Item[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (groups.get(key)?.push(item) === undefined) groups.set(key, [item]);
-  }
-  return [...groups.values()];
 }

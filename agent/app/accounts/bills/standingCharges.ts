@@ -7,15 +7,16 @@
  */
 
 import type { PriceLine } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { addTo } from "../../../core/integers.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
 import { DAY_MS } from "../../../core/units.ts";
 import { dateAt, periodOfDate } from "../../../input/calendar.ts";
 import { bookingOf } from "../site/balances.ts";
-import { MAX_PRICES, totalOf } from "../site/tally.ts";
+import { MAX_PRICES } from "../site/tally.ts";
 import type { PeriodUsage, UsageItem } from "../site/usage.ts";
-import { groupsOf } from "./priceLines.ts";
 
 /** The precisions at which a daily charge may have been set, in micro-coins, coarsest first. */
 const PRECISIONS = [10_000, 1_000, 100, 10];

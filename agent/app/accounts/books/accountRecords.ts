@@ -1,7 +1,7 @@
 /** Gathers the payments, SEPA orders and bank rows of the accounts. */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { readBankRows } from "../../../config/stored/bankRowsFiles.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { type BatchSummary, readBatches, recordedOrders, summaryOf } from "../sepa/batchFiles.ts";
 import type { Movement } from "./movement.ts";
 import type { MoneyRecords } from "./openItems.ts";

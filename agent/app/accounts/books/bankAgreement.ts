@@ -4,12 +4,12 @@
  * @source docs/reference/accounts.md, "The bank's balance"
  */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { StatedBalances } from "../../../config/stored/bankBalancesFile.ts";
 import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
 import { laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { centsIn } from "../document/billDocument.ts";
 import { signedAmountText } from "./reviewAdvice.ts";
 

@@ -1,8 +1,8 @@
 /** The journal's entries that make its bank account agree with the bank's balances. */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { converted } from "../../../config/policy/datedSettings.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { centsIn } from "../document/billDocument.ts";
 import { byBankAccount, statementGaps, unexplainedBalances } from "./bankAgreement.ts";
 import { BANK, balanced, bankPostings, type JournalEntry, SUSPENSE, type Terms } from "./postings.ts";

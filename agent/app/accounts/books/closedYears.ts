@@ -7,9 +7,9 @@
  * @source docs/reference/accounts.md, "Closing a year"
  */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { readClosedEntries, readClosings } from "../../../config/stored/closedYearsFiles.ts";
 import { msg } from "../../../input/message.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { type JournalEntry, reversalOf } from "./postings.ts";
 
 /** The tag with the day in a closed year that a later entry belongs to. */

@@ -6,6 +6,7 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { conversionsOf, converted } from "../../../config/policy/datedSettings.ts";
 import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
 import { printedNumber } from "../../../input/billNumbers.ts";
@@ -13,7 +14,6 @@ import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { microCoinsPerCent, SALE_KINDS } from "../bills/figures.ts";
 import { firstDayOf } from "../bills/runParts.ts";
 import { centsIn } from "../document/billDocument.ts";
-import { totalOf } from "../site/tally.ts";
 import { bankEntries } from "./bankEntries.ts";
 import { isReturn, type Links, linkOrders } from "./linkOrders.ts";
 import { matchBankRows } from "./matchBankRows.ts";

@@ -5,6 +5,8 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { converted } from "../../../config/policy/datedSettings.ts";
 import { readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
 import { intervalIndex } from "../../../core/units.ts";
@@ -15,10 +17,8 @@ import { type Accounting, todayOf } from "../accounting.ts";
 import type { AdjustmentPreview, BillsPreview } from "../accountingViews.ts";
 import { centsOf, microCoinsPerCent } from "../bills/figures.ts";
 import { issuedNumbering } from "../bills/numbering.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { EntryError } from "../entryError.ts";
 import { lateExcessIn } from "../lateExcess.ts";
-import { totalOf } from "../site/tally.ts";
 import { dayOf } from "./movement.ts";
 import { planAdjustment } from "./planAdjustment.ts";
 

@@ -4,9 +4,9 @@
  * @source docs/reference/accounts.md, "Bank rows"
  */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
 import { laterDate } from "../../../input/calendar.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { ENTRY_DAYS } from "../payments/paymentHistory.ts";
 import { isMoney, type Movement, withoutReversed } from "./movement.ts";
 

@@ -5,11 +5,11 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { conversionsOf, converted } from "../../../config/policy/datedSettings.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import type { LocalTime } from "../../../input/localTime.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import type { BillPayment } from "../document/billDocument.ts";
 import { timeInZone } from "../timeInZone.ts";
 import { isOffLedger, isReversal } from "./reservedTexts.ts";

@@ -6,9 +6,9 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { converted } from "../../../config/policy/datedSettings.ts";
 import type { IssuedSeries } from "../bills/issuedSeries.ts";
-import { totalOf } from "../site/tally.ts";
 import { dayOf, type Movement, type Valuation } from "./movement.ts";
 import { isOffLedger } from "./reservedTexts.ts";
 

@@ -5,6 +5,7 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { formerCurrencyOn } from "../../../config/policy/datedSettings.ts";
 import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
@@ -18,7 +19,6 @@ import { isLedgerLine } from "../bills/lineOrigin.ts";
 import type { Line } from "../bills/ownLines.ts";
 import { type Currencies, periodSettings } from "../bills/runParts.ts";
 import { taxDetailsOf } from "../bills/taxDetails.ts";
-import { totalOf } from "../site/tally.ts";
 import { dayOf, timeOf, type Valuation } from "./movement.ts";
 import { type AccountHistory, openingGaps } from "./readHistory.ts";
 import { amountText, correctCommand, type Fault } from "./reviewAdvice.ts";

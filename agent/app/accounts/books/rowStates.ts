@@ -4,8 +4,8 @@
  * @source docs/reference/accounts.md, "Bank rows"
  */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { centsIn } from "../document/billDocument.ts";
 import { belongsToNobody, matchBankRows } from "./matchBankRows.ts";
 import { isMoney, type Movement, withoutReversed } from "./movement.ts";

@@ -4,6 +4,7 @@
  * @source docs/reference/accounts.md, "History"
  */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import {
   type Action,
   entriesAfter,
@@ -20,7 +21,6 @@ import type { Accounting } from "../accounting.ts";
 import { billMessages } from "../bills/billMessages.ts";
 import { centsOf } from "../bills/figures.ts";
 import { issuedNumbering } from "../bills/numbering.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { isMoney, itemId, type Movement, withoutReversed } from "../books/movement.ts";
 import { commitAdjustment } from "../books/planAdjustment.ts";
 import { planReopening } from "../books/planYearEnd.ts";

@@ -1,8 +1,8 @@
 /** Finds the movements that an entry of the history has recorded. A ledger may have refused them after the entry. */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import type { Action, RecordedBooking } from "../../../config/stored/accountsHistory.ts";
 import { type Accounting, todayOf } from "../accounting.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { earliestDay, isMoney, type Movement, reversedBy, withoutReversed } from "../books/movement.ts";
 import { areOnLedger } from "../moves/moveHistory.ts";
 

@@ -1,8 +1,8 @@
 /** Recognises the rows of a statement that the treasurer has assigned or split since an earlier import. */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
 import { centsOf } from "../bills/figures.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { wholeRows } from "../books/rowStates.ts";
 import { centsIn } from "../document/billDocument.ts";
 import type { ImportTerms } from "./importPlan.ts";

@@ -1,6 +1,8 @@
 /** What an import stores beside its payments: the statement's rows and balances, and what they prove. */
 
 import { isDeepStrictEqual } from "node:util";
+import { groupsOf } from "../../../base/groupsOf.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import type { AccountsChange } from "../../../config/stored/accountsJsonFile.ts";
 import {
   changeBankBalances,
@@ -19,10 +21,8 @@ import { laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import type { Statement } from "../bank/statement.ts";
 import { centsOf } from "../bills/figures.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { gapText, statementGaps, unknownOrderText } from "../books/bankAgreement.ts";
 import { earliestDay } from "../books/movement.ts";
-import { totalOf } from "../site/tally.ts";
 import type { ImportPlan, ImportTerms } from "./importPlan.ts";
 import { NEARBY_DAYS } from "./paymentHistory.ts";
 import { repeatedSums } from "./repeatedSums.ts";

@@ -4,9 +4,9 @@
  * @source docs/reference/bank-files.md, "Matching"
  */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { readSiteAccount } from "../../../core/market/siteAccount.ts";
 import type { StatementRow } from "../bank/statement.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { paymentReferencesIn } from "../paymentReference.ts";
 import type { BookReason, PayerAccount, QuestionReason } from "./importPlan.ts";
 import { isExpectedWord, nameWordsOf, type Purpose, purposeOf, wordsOf } from "./purposeWords.ts";

@@ -5,8 +5,8 @@
  */
 
 import type { SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import type { StatementRow } from "../bank/statement.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { centsIn } from "../document/billDocument.ts";
 import { countBatches, readBatch } from "../sepa/batchFiles.ts";
 import { MAX_FEE, type PayerAccount, type QuestionReason } from "./importPlan.ts";

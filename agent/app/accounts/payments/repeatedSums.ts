@@ -4,8 +4,8 @@
  * @source docs/reference/bank-files.md, "Duplicates"
  */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { centsIn } from "../document/billDocument.ts";
 
 /** Trying every combination of this many rows takes about a thousand steps. No bank books more sums in a day. */

@@ -5,7 +5,7 @@
  */
 
 import type { Amendment, SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
-import { groupsOf } from "../bills/priceLines.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { centsIn } from "../document/billDocument.ts";
 
 /** The lines of an XML element. */

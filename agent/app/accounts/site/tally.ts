@@ -3,6 +3,7 @@
  * proof.
  */
 
+import { totalOf } from "../../../base/totalOf.ts";
 import { least } from "../../../core/integers.ts";
 import type { Correction } from "../../../core/ledger/settlement/correction.ts";
 import type { SettledInterval } from "../../../core/ledger/settlement/settledInterval.ts";
@@ -124,11 +125,6 @@ export function soldPartOf({ generated, consumed, prices, amount, basis }: Corre
   const met = basis?.met ?? (isNetted ? least(generated, consumed) : 0n);
   const sold = generated - met;
   return { wh: -sold, amount: sold !== 0n && consumed === met ? amount : worthOf(sold, prices.generated) };
-}
-
-/** Adds up one bigint value of each item. */
-export function totalOf<Item>(items: readonly Item[], part: (item: Item) => bigint): bigint {
-  return items.reduce((sum, item) => sum + part(item), 0n);
 }
 
 function increase(sum: Sum, wh: bigint, amount: bigint): void {

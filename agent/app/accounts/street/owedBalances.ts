@@ -5,6 +5,7 @@
  * @source docs/reference/bills.md, "Which periods can be billed"
  */
 
+import { totalOf } from "../../../base/totalOf.ts";
 import { isAgentError } from "../../../core/errors.ts";
 import type { Dues } from "../../../core/ledger/reports/dues.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
@@ -12,7 +13,6 @@ import { type IntervalIndex, intervalIndex } from "../../../core/units.ts";
 import type { IssuedSeries } from "../bills/issuedSeries.ts";
 import { byAccount } from "../books/accountRecords.ts";
 import { unpostedAmounts } from "../books/offLedger.ts";
-import { totalOf } from "../site/tally.ts";
 import type { Household } from "./households.ts";
 import { allPayments } from "./paymentsArchive.ts";
 import { sumParts } from "./periodCharges.ts";

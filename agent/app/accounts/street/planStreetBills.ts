@@ -6,6 +6,8 @@
 
 import { join } from "node:path";
 import type { Bill } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { COMMUNITY_DIRECTORY } from "../../../config/stored/communityFile.ts";
 import type { Dues } from "../../../core/ledger/reports/dues.ts";
@@ -21,13 +23,11 @@ import { type Difference, findDifferences, type Reach } from "../bills/findDiffe
 import type { IssuedSeries } from "../bills/issuedSeries.ts";
 import { assertNotBilledIn, billedTimes, readOtherBills } from "../bills/otherSource.ts";
 import { type Drafts, planRun, type Run, type RunRequest } from "../bills/planRun.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import type { Part } from "../bills/runParts.ts";
 import { roundingShareOf, withRoundingShare } from "../bills/runRounding.ts";
 import { byAccount } from "../books/accountRecords.ts";
 import { taxedAdjustments } from "../books/adjustmentTax.ts";
 import { localText } from "../site/siteAccounts.ts";
-import { totalOf } from "../site/tally.ts";
 import { assertBillable, type SharingWarning, sharingWarnings } from "./billedSharing.ts";
 import { streetDrafter } from "./draftStreetBill.ts";
 import type { Household } from "./households.ts";

@@ -1,12 +1,12 @@
 /** Computes a street's issued bills again. Its ledger's past never changes, so only their tax and their fee can. */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import type { BankDetailsByAccount } from "../../../config/stored/bankDetailsFile.ts";
 import { isOfEarlierRelease } from "../bills/billChanges.ts";
 import { dividedDraft } from "../bills/dividedDraft.ts";
 import { saleTaxPercentOf, taxPercentOf } from "../bills/figures.ts";
 import { isLedgerLine } from "../bills/lineOrigin.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import type { Part } from "../bills/runParts.ts";
 import { taxDetailsOf } from "../bills/taxDetails.ts";
 import { isHeld, sumParts } from "./periodCharges.ts";

@@ -5,8 +5,8 @@
  * @source docs/reference/schemes.md, "The allocation"
  */
 
+import { groupsOf } from "../../../base/groupsOf.ts";
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
-import { groupsOf } from "../../accounts/bills/priceLines.ts";
 import { type PointSeries, QUALITIES, TOTAL_TOLERANCE_MILLI_WH } from "../operatorFile.ts";
 
 const PROVISIONAL = QUALITIES.indexOf("provisional");

@@ -4,7 +4,7 @@
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { totalOf } from "../../../../../agent/app/accounts/site/tally.ts";
+import { totalOf } from "../../../../../agent/base/totalOf.ts";
 import { decode } from "../../../../../agent/core/codec.ts";
 import { ZERO_HASH } from "../../../../../agent/core/hash.ts";
 import { greatest, least } from "../../../../../agent/core/integers.ts";
