@@ -27,7 +27,13 @@ import {
 } from "./counterSpan.ts";
 import { counterCause, directionCause, PERIODS_PER_DAY } from "./differenceCause.ts";
 import type { SampledPower } from "./intervalContent.ts";
-import { type BalanceTerms, compareCounter, compareDirection, isCrossed } from "./spanComparison.ts";
+import {
+  type BalanceTerms,
+  compareCounter,
+  compareDirection,
+  isCrossed,
+  STANDBY_W,
+} from "./spanComparison.ts";
 
 /** What a balance is about. */
 export type Subject = CounterName | "direction";
@@ -212,11 +218,21 @@ function balanceAfter(
   const { found } = balance;
   if (found === null) return { balance, ended };
 
+  // The charges of several days must not add up to more than a battery holds.
+  if (subject === "direction" && wasCharging(found, span, terms))
+    return { balance: { ...balance, found: null }, ended };
+
   const cause =
     subject === "direction"
       ? directionCause(found, { isExchanged: evidence.isExchanged, isCrossed: isCrossed(span, terms) }, terms)
       : counterCause(found, terms);
   return { balance: { ...balance, found: { ...found, cause } }, ended };
+}
+
+/** Returns true if a generator has taken energy that is not yet reported, and now supplies energy, as a battery does. */
+function wasCharging({ cause, counted }: Difference, span: Span, terms: BalanceTerms): boolean {
+  const hasTaken = terms.role === "generation" && cause === null && counted.importWh > counted.exportWh;
+  return hasTaken && span.counted.exportWh > STANDBY_W * span.hours && !isCrossed(span, terms);
 }
 
 function haveChangedPlaces(was: PowerSample, now: PowerSample, moved: EnergyFlows): boolean {

@@ -57,7 +57,7 @@ const SHARED_ERROR = 0.02;
 const DEVIATIONS = 4;
 const LAG_PERIODS = 1 / 3;
 /** More than an idle plant draws. */
-const STANDBY_W = 100;
+export const STANDBY_W = 100;
 /** A meter counts against its role if less than this share of its energy has the right direction. */
 const RIGHT_SHARE = 0.02;
 

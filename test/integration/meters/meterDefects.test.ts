@@ -12,4 +12,9 @@ for (let seed = 1; seed <= 31; seed++)
     assert.equal((await runHome(plan)).failures, [], planText(plan));
   });
 
+test("a sound battery that charges day after day does not count in the wrong direction", async () => {
+  const plan = drawPlan(278, 30);
+  assert.equal((await runHome(plan)).failures, [], planText(plan));
+});
+
 test.run();
