@@ -57,6 +57,8 @@ testShortRuns([
   { rig: "street-systemd", does: "loads and prints its usage", prints: [/^npm run rig -- street-systemd/m] },
   { rig: "region-systemd", does: "loads and prints its usage", prints: [/^npm run rig -- region-systemd/m] },
   { rig: "from-zip", does: "loads and prints its usage", prints: [/^npm run rig -- from-zip$/m] },
+  { rig: "debian-13", does: "loads and prints its usage", prints: [/^npm run rig -- debian-13/m] },
+  { rig: "wifi", does: "loads and prints its usage", prints: [/^npm run rig -- wifi/m] },
   { rig: "counter-check", does: "raises no false alarm", prints: [/^26 meters passed, 0 failed$/m] },
   { rig: "apt", does: "loads and prints its usage", prints: [/^npm run rig -- apt$/m] },
 ]);
