@@ -8,6 +8,7 @@ import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { height } from "../../../agent/core/units.ts";
 import { KEEPER_CHECK_MS } from "../../../agent/services/duties/ledgerKeeper.ts";
 import { NeededPast } from "../../../agent/services/duties/neededPast.ts";
+import { PAST_FREE_BYTES } from "../../../agent/services/network/backfill.ts";
 import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
 import { commitPaper, paperLedger, type Wish } from "../../support/ledger/paperLedger.ts";
 import { AGED_BLOCKS, agedStreet, withArchives } from "../../support/streets/agedStreet.ts";
@@ -68,6 +69,16 @@ test("a home fetches no block from before the snapshot that precedes its admissi
     { founder: 1, joinedAt300: 256, joinedAt520: 512 },
   );
   assert.equal([own.height, room?.beginsBeforeAdmission], [AGED_BLOCKS, true]);
+});
+
+test("a home that could not fetch its own past later does not start from a newer snapshot", async () => {
+  const young = agedStreet({ ...OPTIONS, moreModules: () => ({}) });
+  young.gateway("dep5").space.freeBytes = PAST_FREE_BYTES - 1;
+  const street = await started(["dep1", "dep2", "dep3"], ["dep5"], young);
+  await street.clock.advance(KEEPER_CHECK_MS);
+  await street.stop();
+
+  assert.is(await lowestBlock(street, "dep5"), 1);
 });
 
 test("only the deputy keeps the old blocks, and gives them to the treasurer's new SD card", async () => {
