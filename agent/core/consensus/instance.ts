@@ -84,6 +84,7 @@ function perform(step: Step, input: InstanceInput): void {
       break;
     case "begin":
       onBegin(step, input.named ?? NO_ITEMS);
+      // A proposal that was judged too early is validated again, because the grace period has now passed.
       requestValidation(step);
       break;
     case "built":

@@ -78,6 +78,7 @@ export function validateRosterChange(
       if (meteringPointsOf(roster, member.id).length > 0) return reject("ROSTER_HAS_POINTS", member.name);
       return delta.removed.length < MAX_REMOVED ? accept(change) : reject("ROSTER_FULL");
     case "rekey":
+      // A key that is replaced joins the removed keys, which are kept so that it cannot be admitted again.
       if (delta.removed.length >= MAX_REMOVED) return reject("ROSTER_FULL");
       return validateNewcomer(roster, delta, change, change.member, terms);
     case "suspend":

@@ -85,6 +85,8 @@ export function intervalContent(
   carryIn: Wh,
 ): { readonly content: Measured | Missing; readonly carry: Wh } {
   const { intervalMs, boundWh } = limits;
+
+  // A jump overrides every other reason with a reset, because a catch-up reading across it would pay for the jump.
   const hasJumped = end.some((meter) => meter.kind === "sampled" && meter.hasJumped);
   const missing = (reason: MissingReason, carry = carryIn) => ({
     content: { kind: "missing", reason: hasJumped ? "register-reset" : reason } as const,

@@ -303,6 +303,7 @@ export class MeteringService {
       else logger.warn("reading.out-of-order", { interval });
     }
 
+    // The readings above do not use this boundary. It is kept so that a catch-up reading can end there.
     this.#counted = end.isNewBase ? null : (counted ?? this.#counted);
   }
 

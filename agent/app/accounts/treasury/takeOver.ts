@@ -134,18 +134,22 @@ async function planTakeOver(
   const own = storedAccountsOf(street);
   const incoming = new StoredAccounts(join(own.directory, INCOMING), own.chainId);
 
-  // The former treasurer is asked first, so that no copy is fetched that would lack its newest changes.
+  // No revision is binding if the user has chosen this gateway's files, or if it already writes the current accounts.
   const binding = order.accounts === "own" || isConfirmation ? [] : (treasurer?.revisions ?? []);
+
+  // The former treasurer is asked first, so that `current` fails before it fetches a copy that lacks the newest
+  // changes. `newest` accepts such a copy, and the plan reports it in `mayLackChanges`.
   const { isComplete, unprotected } = await askFormer(order, binding[0]);
   const installs = await fetchAccounts(order, binding, own, incoming.directory);
 
   const taken = installs === null ? own : incoming;
   const has = await taken.numbers();
-  // The copy must not replace accounts that have issued more than it has.
+  // With `current`, the copy must not replace accounts that have issued more than it has. `newest` accepts a loss.
   if (installs !== null && order.accounts === "current") await assertNoMoreThan(own, has);
   const { lastBill, lastSepaFile } = binding[0] ?? has;
   const replaces = installs !== null && (await own.pieces()).length > 0;
   const former = treasurer?.gateway ?? null;
+  // Damaged accounts must not prevent the copy from replacing them.
   const replaced = replaces ? await destinationsOf(own, street).catch(() => null) : null;
 
   // A gateway that the GridAdmin never confirmed could have entered any IBAN, so the payee in its copy is checked.

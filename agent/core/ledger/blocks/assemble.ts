@@ -64,6 +64,8 @@ export function assembleBlock(
   // The order of these steps is part of the protocol: another order gives other bytes, which the voters
   // refuse. A roster change that is due comes first, because every later step works on this block's members.
   const { context, state: begun } = beginBlock(anyContext, state);
+
+  // Absences use the parent's state, because the parent's voters signed the certificate.
   let after: LedgerState = { ...begun, absences: absencesAfter(context, state, facts.parentCertificate) };
   after = withRecordsOfRoster(context, state, after);
 
@@ -104,6 +106,8 @@ export function assembleBlock(
     withEncodableTotals(disconnected.state),
     facts.intervals.at(-1) ?? [],
   );
+
+  // The salt keeps outsiders from testing guesses against the state root, so it is set before the header is built.
   if (isInForce("publicTotals", context.genesis, state)) after = { ...after, salt: saltAfter(state, facts) };
 
   const body: BlockBody = {
