@@ -169,7 +169,7 @@ async function moveOut(tab: Tab, file: string): Promise<void> {
 /** Checks that the export equals the blocks' charges to the cent, and returns what the PDFs ask for. */
 async function issueBills(tab: Tab, gateway: MonthGateway): Promise<readonly Transfer[]> {
   await does(tab, "Bills");
-  await shows(tab, "The bills add up");
+  await shows(tab, "The bills match");
   await does(tab, "Issue ");
   await tab.sees("You have issued");
   await untilFinal(tab, gateway);

@@ -43,7 +43,7 @@ async function streetScreens(browser: Chromium, shots: Screenshots, street: Mont
   await tab.sees("Check your meter readings");
   await take("dashboard", "now", "Settled up to", "the forecast was off by", "Tomorrow");
   await take("statement", "money/month/1", "Saved by sharing", "Daily totals");
-  await take("accounts", "accounts/bills", "The bills add up");
+  await take("accounts", "accounts/bills", "The bills match");
   await tab.does("Payments", "Single payment", ["Account", { option: "0002" }], ["Amount", "25"]);
   await tab.does(
     "Review the payment",
