@@ -91,6 +91,7 @@ async function joinAndBegin({ tab, t, take }: Visit, { founding }: PageWorld): P
   await tab.press(t.neighbours.done(3));
   await tab.fill(t.prices.labels.supplierSells, "0.32");
   await tab.fill(t.prices.labels.supplierBuys, "0.08");
+  await tab.press(t.prices.sharing.answers.unregistered.title);
   await take("prices");
   await tab.press(t.next);
   await tab.fill(t.key.first, PASSPHRASE);
