@@ -109,7 +109,8 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
     await manager.make({ kind: "recipient", account: "0002", recipient: RECIPIENT });
     february = (await manager.make(bills(START, MARCH))).bills;
     await blocks(2);
-    const { gaps, treasury } = await get();
+    // The manager's first password has ended the installer's session.
+    const { gaps, treasury } = await (await installerAt(page.url)).get();
     assert.equal(
       [gaps, treasury.standing, treasury.lastBill],
       [[], "current", 6],
@@ -120,12 +121,15 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
   await rm(old, { recursive: true });
 
   await withGatewayPage(empty, { nowMs }, async (page) => {
-    const { get, post, open, restore } = await installerAt(page.url);
-    assert.equal(await restore(await open(handedOver.backup, handedOver.code)), { kind: "done" });
+    const installer = await installerAt(page.url);
+    assert.equal(await installer.restore(await installer.open(handedOver.backup, handedOver.code)), {
+      kind: "done",
+    });
     await startRestored(billed, empty);
     await blocks(2);
-    assert.is((await get()).treasury.standing, "outdated");
+    assert.is((await installer.get()).treasury.standing, "outdated");
     const manager = await managerOf(page);
+    const { get, post } = await installerAt(page.url);
     await writeFile(join(empty, "bill.yaml"), "issuer: Nobody\n");
     const refused = await manager.job("review", bills(MARCH, APRIL));
     const commit = () => manager.job("commit", manager.signed(bills(MARCH, APRIL), refused.digest));
