@@ -46,7 +46,7 @@ async function answer(tab: Tab, records: RecordsStreet): Promise<void> {
 /** The proposed key reads only the own home, and the list tells it from one that reads every home. */
 async function createKeys(tab: Tab, url: string): Promise<void> {
   const statusOfBlocks = async () => {
-    const authorization = `Bearer ${await tab.page.locator("[role=status] code").innerText()}`;
+    const authorization = `Bearer ${await tab.page.locator("[role=status] code").textContent()}`;
     return (await fetch(`${url}/api/v1/blocks/1`, { headers: { authorization } })).status;
   };
   await tab.fill("Application name", "wall display");

@@ -82,6 +82,7 @@ async function show(session: StreetSession, flags: Flags): Promise<void> {
     return printLines(session, [
       "No gateway has written the accounts yet. Run `edso street treasurer take-over` on the treasurer's gateway.",
     ]);
+
   const [newest] = treasurer.revisions;
   const asked = self === null ? null : await agentOf(flags, dependencies).copyHolders();
   const holders = asked?.names ?? null;
@@ -97,17 +98,13 @@ async function show(session: StreetSession, flags: Flags): Promise<void> {
     `copy held by    ${holders === null ? "unknown, because the agent is stopped" : holders.join(", ") || "nobody"}`,
     `this gateway    ${isCurrent ? "has" : "does not have"} the current accounts`,
   ]);
+
   warn(session, unprotectedLines(asked?.unprotected ?? []));
   if (isConfirmed === false && (self === treasurer.gateway || newest.lastBill > 0))
     warn(session, [
       "this gateway has no confirmation of that treasurer; update the gateway that should write the accounts, and run `edso street treasurer take-over` there",
     ]);
-  if (holders?.length === 0)
-    warn(session, [
-      newest.copy === null
-        ? "this revision has no copy; if that lasts, the accounts are too large or the treasurer's disk is full, so back them up after every change"
-        : "no neighbour that is online holds this revision yet; if that lasts, make a backup",
-    ]);
+  if (holders?.length === 0) warn(session, [uncopiedText(newest.copy !== null)]);
   if (asksToDeleteAccounts)
     warn(session, [
       "this gateway still has the members' details; delete them with `edso street treasurer delete-accounts`",
@@ -116,6 +113,13 @@ async function show(session: StreetSession, flags: Flags): Promise<void> {
     warn(session, [
       "SEPA files were lost, so edso creates none until you run `edso street treasurer reconciled`",
     ]);
+}
+
+/** Says why no neighbour holds the newest revision, and what to do. */
+function uncopiedText(hasCopy: boolean): string {
+  return hasCopy
+    ? "no neighbour that is online holds this revision yet; if that lasts, make a backup"
+    : "this revision has no copy; if that lasts, the accounts are too large or the treasurer's disk is full, so back them up after every change";
 }
 
 async function take(session: StreetSession, flags: Flags): Promise<void> {
