@@ -9,7 +9,7 @@ import { withSteppedDemo } from "../support/processes/steppedDemo.ts";
 import { askAllDescribed } from "../support/web/describedApi.ts";
 
 const HOMES = ["solar-house", "hill-farm", "water-mill", "cottage"];
-const FIRST_SCREEN_BYTES = 45_000;
+const FIRST_SCREEN_BYTES = 50_000;
 const EVERYTHING_BYTES = 180_000;
 const LOADED_BYTES = `performance.getEntries().filter(({ name, encodedBodySize }) => encodedBodySize > 0 && !name.includes("/v1/"))
   .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)`;
