@@ -108,7 +108,7 @@ async function createStreet(tab: Tab, shots: Screenshots, neighbourCode: string)
   await shots.take(tab, "page-neighbours");
   await does(tab, "Add", "Continue with 2 homes");
   await does(tab, ["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"], "Not registered yet");
-  await tab.sees("still bills all energy");
+  await tab.sees("pays its own supplier for everything");
   await shots.take(tab, "page-prices", WHOLE_PAGE);
   await does(tab, "Continue", ["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE]);
   for (const text of ["€0.20/kWh", "Not registered yet", "Europe/Vienna"]) await tab.sees(text);
