@@ -133,11 +133,13 @@ test("after the first password, the setup code reads measurements only for the d
         ];
         return [
           ...new Set(states.map(({ body }) => body.agent.meters[0].powerW)),
-          ...new Set(scans.map(({ body }) => body.code === "PAGE_MEASUREMENTS_PRIVATE")),
+          ...new Set(
+            scans.map(({ body }) => (body.code === "PAGE_MEASUREMENTS_PRIVATE" ? body.code : false)),
+          ),
         ];
       };
       const OPEN = [1_873, false];
-      const CLOSED = [null, true];
+      const CLOSED = [null, "PAGE_MEASUREMENTS_PRIVATE"];
       assert.equal(await seen(), OPEN);
 
       const owner = await ownerAt(url, directory);

@@ -49,6 +49,14 @@ test("a computer without the service says so", () =>
     assert.is(await joinNetwork(page, "New", "the new password"), "409 WIFI_UNAVAILABLE");
   }));
 
+test("a change during another one is refused", () =>
+  withServedWifi(({ wifi }) =>
+    withPage({ wifi: { ...wifi, request: async () => "busy" } }, async (page) => {
+      await page.signIn();
+      assert.is(await joinNetwork(page, "New", "the new password"), "409 WIFI_BUSY");
+    }),
+  ));
+
 test("the address on the label leads to the screen", () =>
   withPage({}, async ({ url }) => {
     assert.is((await fetch(`${url}/wifi`, { redirect: "manual" })).headers.get("location"), "/#/wifi");
