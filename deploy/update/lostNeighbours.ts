@@ -5,10 +5,10 @@
  * @source docs/reference/installation.md, "Turns"
  */
 import { readFile } from "node:fs/promises";
+import { DAY_MS } from "../../agent/core/units.ts";
 import { replaceDurably } from "../../agent/files/durableFile.ts";
 import type { AgentStatus } from "./health.ts";
 
-const DAY_MS = 86_400_000;
 /** A restart is shorter, and a failed trial is longer. The gateway looks every five minutes. */
 const LOST_AFTER_MS = 540_000;
 /** The time for an installer to notice a lost gateway, and for the archive to correct its package. */
