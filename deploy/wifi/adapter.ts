@@ -48,6 +48,7 @@ export async function observe(system: System): Promise<Devices> {
     hasAdapter: adapter !== null,
     hasCable,
     joined,
+    profile: adapter?.profile ?? null,
     isHotspotOpen: isOpen,
     networks,
     ...(joined !== null && { failure: null, offlineSinceSeconds: null }),

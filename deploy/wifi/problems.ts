@@ -8,8 +8,8 @@ import { textIfAny } from "../firstBoot/durableFile.ts";
 import type { NetworkFacts } from "../firstBoot/networkFacts.ts";
 import { CHECK_DHCP } from "../firstBoot/networkProblems.ts";
 import type { Problem } from "../firstBoot/refusal.ts";
-import { knownProfiles } from "./profiles.ts";
-import { HOTSPOT_SETTINGS, readState } from "./storedFiles.ts";
+import { knownProfiles, type Profile } from "./profiles.ts";
+import { HOTSPOT_SETTINGS, type KeptState, readState } from "./storedFiles.ts";
 
 type Explanation = { readonly why: string; readonly next?: string };
 
@@ -45,15 +45,10 @@ export function preparedCardNetworkProblems(
   { addresses, hasCable }: NetworkFacts,
 ): readonly Problem[] {
   const [preferred] = knownProfiles(root);
-  const { change, failure, joined } = readState(root);
+  const state = readState(root);
+  if (addresses.length > 0) return failedChangeProblems(state, preferred);
 
-  // A network from the card stays the preferred one when it fails, while the gateway returns to its earlier one.
-  if (addresses.length > 0) {
-    if (change === null || change.name !== preferred?.name || change.name === joined) return [];
-    const { name, outcome } = change;
-    return outcome === "trying" || outcome === "joined" ? [] : [wifiProblem(name, CAUSES[outcome], BY_CARD)];
-  }
-
+  const { failure } = state;
   const remedy = `${BY_CARD}${byPhone(root)}`;
   const cable = {
     what: NO_ADDRESS,
@@ -68,6 +63,20 @@ export function preparedCardNetworkProblems(
 
   const why = "no network cable is connected, and no Wi-Fi network is set up";
   return hasCable ? problems : [{ what: NO_ADDRESS, why, next: `plug in a cable, or ${remedy}` }];
+}
+
+/** A profile from the card stays the preferred one when it fails, while the gateway returns to its earlier one. */
+function failedChangeProblems(
+  { change, joined, profile }: KeptState,
+  preferred: Profile | undefined,
+): readonly Problem[] {
+  if (change === null || change.name !== preferred?.name || profile === preferred.path) return [];
+  const { name, outcome } = change;
+  if (outcome === "trying" || outcome === "joined") return [];
+
+  const problem = wifiProblem(name, CAUSES[outcome], BY_CARD);
+  const what = `the new settings for Wi-Fi "${name}" do not work, so the gateway uses the earlier ones`;
+  return [name === joined ? { ...problem, what } : problem];
 }
 
 function wifiProblem(name: string, { why, next }: Explanation, remedy: string): Problem {

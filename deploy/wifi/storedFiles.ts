@@ -18,6 +18,8 @@ const STATE = "run/edso-wifi/state.json";
 
 /** The state that the web UI shows, and what one run leaves for the next. The times are seconds since the boot. */
 export type KeptState = WifiState & {
+  /** The file of the profile that the adapter uses. A network can have several profiles. */
+  readonly profile: string | null;
   readonly offlineSinceSeconds: number | null;
   /** When a phone was first seen in the gateway's own network, since that was last opened. */
   readonly visitedSinceSeconds: number | null;
@@ -33,6 +35,7 @@ const AT_BOOT: KeptState = {
   networks: [],
   failure: null,
   change: null,
+  profile: null,
   offlineSinceSeconds: null,
   visitedSinceSeconds: null,
   isRadioBorrowed: false,

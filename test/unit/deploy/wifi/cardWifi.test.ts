@@ -142,13 +142,23 @@ test("a network that is added to network-config turns on the radio of a card tha
     assert.is(gateway.network, "Home");
   }));
 
-test("a mistyped password for the present network does not replace the one that works", () =>
+test("a mistyped password for the present network leaves the old one in use, and status.txt says so", () =>
   withFakeWifi(async (gateway) => {
     gateway.routers.set("Home", { password: "the old password" });
     gateway.know("Home", "the old password");
     gateway.put(TOML, '[wifi]\nssid = "Home"\npassword = "a typing error"');
     await gateway.run();
     assert.is(gateway.network, "Home");
+    assert.match(gateway.problems, /new settings for Wi-Fi "Home" do not work.*\n.*password is wrong/);
+
+    // The password may have been meant for a router that is changed afterwards.
+    gateway.routers.set("Home", { password: "a typing error" });
+    await gateway.run();
+    assert.equal([gateway.network, gateway.problems], ["Home", ""]);
+
+    // A change in the web UI stores nothing if it fails, so it leaves no problem.
+    assert.is(await gateway.join("Home", "another error"), "refused");
+    assert.equal([gateway.network, gateway.problems], ["Home", ""]);
   }));
 
 test("a password of digits stays text", () =>
