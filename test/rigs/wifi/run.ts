@@ -28,6 +28,8 @@ const AS_EDSO = "EDSO_CLOCK_TRUST=assume runuser -u edso -- edso";
 const DATA = "--data /var/lib/edso";
 /** A real street has 900. */
 const INTERVAL_SECONDS = 30;
+/** @source NetworkManager 1.52, nm-dbus-interface.h, NM_DEVICE_STATE_ACTIVATED */
+const ACTIVATED = 100;
 const POLLING = { limitMs: 240_000, everyMs: 5_000 };
 
 /** The setup code on the handover sheet. */
@@ -182,10 +184,14 @@ rm -f /run/edso-wifi/card.json /run/edso-wifi/idle`);
 /** Takes the router away, and waits until the gateway's own network has opened. */
 async function loseRouter(home: Home, takeAway: () => Promise<void>): Promise<void> {
   await takeAway();
-  const isLost = async () => !(await home.guest.run("ip -4 address show wlan0")).includes("inet");
+
+  // The check asks NetworkManager, which can drop the address some seconds before it ends the connection.
+  const deviceState = () => home.guest.run("nmcli --get-values GENERAL.STATE device show wlan0");
+  const isLost = async () => Number.parseInt(await deviceState(), 10) < ACTIVATED;
   await eventually("the loss of the network", isLost, { ...POLLING, everyMs: 2_000 });
+
   await home.waitMinutes();
-  assert.ok((await home.state()).isHotspotOpen);
+  assert.ok((await home.state()).isHotspotOpen, "the hotspot has not opened");
 }
 
 /** Checks that a phone in a router's network reaches the gateway, and sees the outcome of the change. */
