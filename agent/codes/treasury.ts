@@ -2,6 +2,7 @@
 
 // biome-ignore format: a row a code
 export const TREASURY = {
+  BILLING_BLOCKS_MISSING: { what: "The treasurer's gateway or the deputy lacks older blocks that bills need.", next: "leave both gateways on; if this lasts for a day, update both, free 256 MiB of disk space on the one that lacks the blocks, and connect them without a relay; until then, make full backups of the other one" },
   BILL_DIFFERS: { exit: 65, what: "the file is not a bill that matches this street's ledger", next: "ask the treasurer for the bill's .json file or for a corrected bill" },
   BILL_NO_ISSUER: { exit: 78, what: "a numbered bill must name its issuer and its currency", next: "set what is missing in bill.yaml in the data directory, or use --draft" },
   BILL_NUMBER_TAKEN: { exit: 75, what: "other bills were issued in the meantime, so these were not", next: "run the same command again" },

@@ -9,6 +9,7 @@ import type { DiskUsageView } from "../../api/history.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { blockHash } from "../../core/ledger/blocks/block.ts";
 import { encodedBlockProtocolVersion } from "../../core/ledger/blocks/blockProtocolVersion.ts";
+import { otherBillingKeeper } from "../../core/ledger/chain/billingKeepers.ts";
 import {
   daysOf,
   isExpired,
@@ -17,7 +18,8 @@ import {
   yearsLeft,
 } from "../../core/ledger/chain/retention.ts";
 import { snapshotBelow } from "../../core/ledger/chain/snapshotPlan.ts";
-import { height } from "../../core/units.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { type Height, height } from "../../core/units.ts";
 import type { ArchiveStore } from "../../ports/archiveStore.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { DiskSpace } from "../../ports/diskSpace.ts";
@@ -85,6 +87,7 @@ export class LedgerKeeper {
   #pastDueMs = 0;
   #pastFailures = 0;
   #diskUsage: DiskUsageView | null = null;
+  #lacking: MemberId | null = null;
   #sizes: { readonly blocks: string; readonly stored: StoredSizes } | null = null;
 
   constructor(modules: KeeperModules) {
@@ -95,6 +98,11 @@ export class LedgerKeeper {
   /** The disk usage at the last check, or null if it could not be measured. */
   get room(): DiskUsageView | null {
     return this.#diskUsage;
+  }
+
+  /** The treasurer or the deputy, if it lacked blocks for bills at the last check. Only those two gateways find out. */
+  get lacking(): MemberId | null {
+    return this.#lacking;
   }
 
   /** Measures the disk usage before it returns. Nothing is changed until the first check. */
@@ -114,8 +122,24 @@ export class LedgerKeeper {
       .then((stored) => diskUsageOf(this.#modules, stored))
       .then((usage) => (this.#needed.isComplete ? { ...usage, beginsBeforeAdmission: true } : usage))
       .catch(() => null);
+    this.#lacking = this.#findLacking();
+
     if (this.#isStopped) return;
     this.#cancel = this.#modules.clock.after(KEEPER_CHECK_MS, () => void this.#check());
+  }
+
+  /** Compares this ledger's first block with the one that the other gateway with the blocks for bills has claimed. */
+  #findLacking(): MemberId | null {
+    const { context, store, ledger, peers, enrolled } = this.#modules;
+    const otherId = otherBillingKeeper(context, ledger.state, enrolled.id);
+    const other = otherId && ledger.next.roster.byId.get(otherId);
+    if (!other) return null;
+    if (peers.lacksNext(other.peerId, store.base)) return other.id;
+
+    // Blocks that the other gateway lacks too are gone for good, so a fault about them could not be cleared.
+    const usage = this.#diskUsage;
+    const isShort = store.base > 0 && usage !== null && usage.heldDays < usage.keptDays;
+    return isShort && !peers.lacksNext(other.peerId, beforeNextFetch(store.base)) ? enrolled.id : null;
   }
 
   /** Measures the files only if the blocks have changed, because each file wakes the agent twice. */
@@ -188,7 +212,7 @@ export class LedgerKeeper {
     if (store.base === 0 || !hasFreeSpace || isBehind() || clock.monotonicMs() < this.#pastDueMs) return null;
 
     // Only the treasurer and the deputy may have the oldest blocks, and each request in vain doubles the wait.
-    const beforeWanted = height(Math.max(0, snapshotBelow(store.base) - 1));
+    const beforeWanted = beforeNextFetch(store.base);
     const holders = transport
       .peers()
       .filter((peer) => servesPast(peer) && !peers.lacksNext(peer.peerId, beforeWanted));
@@ -219,6 +243,11 @@ export class LedgerKeeper {
       throw error;
     }
   }
+}
+
+/** Returns the height before the first block of the next step of fetching. */
+function beforeNextFetch(base: Height): Height {
+  return height(Math.max(0, snapshotBelow(base) - 1));
 }
 
 async function storedSizesOf({ context, store, statements, ledger }: KeeperModules): Promise<StoredSizes> {

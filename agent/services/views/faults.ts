@@ -44,7 +44,7 @@ export type FaultFacts = NoticeFacts &
     /** When the agent started, on the monotonic clock. */
     readonly startedAtMs: number;
     readonly outbox: Pick<Outbox, "pending">;
-    readonly keeper: Pick<LedgerKeeper, "room">;
+    readonly keeper: Pick<LedgerKeeper, "room" | "lacking">;
     readonly counterChecks: Pick<CounterChecks, "mismatches" | "misplaced">;
     readonly installation: Pick<InstallationWatch, "faults">;
     readonly meterRecords: Pick<MeterRecords, "unchanged">;
@@ -72,6 +72,8 @@ const FETCH_MS = 10_000;
 const FIRST_CONTACT_MS = 60_000;
 /** A gateway's three requests for the treasurer's confirmation take less than this. */
 const CONFIRMATION_MS = 120_000;
+/** A new SD card fetches four months of blocks in this time, and the claims of the two gateways catch up with it. */
+const REFILL_MS = 3_600_000;
 /** These limits leave weeks to get another SD card. The first is four times the limit at which voting stops. */
 const LOW_SPACE_BYTES = 256 * 1_048_576;
 const FEW_YEARS = 0.25;
@@ -111,6 +113,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...outboxFaults(facts.outbox.pending(), readingEveryMs(facts)),
     ...treasurerFaults(facts),
     ...(facts.treasurer.asksToDeleteAccounts ? [fault("TREASURER_FORMER", "warning")] : []),
+    ...billingBlockFaults(facts),
     ...softwareFaults(facts),
     ...systemUpdateFaults(facts.update.system),
     ...undoneUpdateFaults(facts.update.undone),
@@ -212,6 +215,22 @@ function treasurerFaults({ treasurer, ledger, displayNames }: FaultFacts): reado
   return [
     fault("TREASURER_UNCONFIRMED", "warning", { subject, afterMs: CONFIRMATION_MS, ...(says && { says }) }),
   ];
+}
+
+function billingBlockFaults({
+  keeper: { lacking },
+  ledger,
+  enrolled,
+  displayNames,
+}: FaultFacts): readonly FoundFault[] {
+  const subject = lacking && ledger.next.roster.byId.get(lacking)?.name;
+  if (!subject) return [];
+
+  const role = lacking === ledger.state.treasurer?.gateway ? "treasurer's" : "deputy";
+  const who =
+    lacking === enrolled.id ? "This gateway" : `The gateway of ${shownName(subject, displayNames.all())}`;
+  const says = `${who} is the ${role}, but lacks older blocks that bills need. Until it has fetched them, one failed SD card can lose them.`;
+  return [fault("BILLING_BLOCKS_MISSING", "warning", { subject, says, afterMs: REFILL_MS })];
 }
 
 function regionFaults({ uploads }: FaultFacts): readonly FoundFault[] {

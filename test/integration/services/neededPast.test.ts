@@ -91,6 +91,31 @@ test("only the deputy keeps the old blocks, and gives them to the treasurer's ne
   assert.equal(street.gateway("dep1").storeDisk.blocks.slice(0, 512), whole.blocks.slice(0, 512));
 });
 
+test("the treasurer and the deputy both report that one of them lacks blocks, until it has fetched them", async () => {
+  const street = newStreet();
+  const { space } = street.gateway("dep2");
+  const { freeBytes } = space;
+  await started(["dep1", "dep3", "dep4", "dep5", "dep6"], ["dep2"], street);
+  await street.clock.advance(KEEPER_CHECK_MS);
+  const reportsAfter = async (checks: number) => {
+    await street.clock.advance(checks * KEEPER_CHECK_MS);
+    const reports: string[] = [];
+    for (const { name, agent } of street.gateways)
+      for (const { code, says } of (await agent.status()).health.faults)
+        if (code === "BILLING_BLOCKS_MISSING") reports.push(`${name}: ${says.split(",")[0]}`);
+    return reports;
+  };
+
+  space.freeBytes = PAST_FREE_BYTES - 1;
+  const whileFull = await reportsAfter(64);
+  space.freeBytes = freeBytes;
+  const afterwards = await reportsAfter(15);
+  await street.stop();
+
+  assert.equal(whileFull, ["dep1: The gateway of dep2 is the deputy", "dep2: This gateway is the deputy"]);
+  assert.equal(afterwards, []);
+});
+
 test("the deputy is a founder that votes, and another voter only if there is none", () => {
   const { state } = ledger;
   const deputyWithout = (...names: string[]) =>

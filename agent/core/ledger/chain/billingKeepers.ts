@@ -28,3 +28,15 @@ export function deputyOf(context: LedgerContext, state: LedgerState): MemberId |
 export function isBillingKeeper(context: LedgerContext, state: LedgerState, member: MemberId): boolean {
   return state.treasurer?.gateway === member || deputyOf(context, state) === member;
 }
+
+/** Returns the deputy for the treasurer, the treasurer for the deputy, and null for any other member. */
+export function otherBillingKeeper(
+  context: LedgerContext,
+  state: LedgerState,
+  member: MemberId,
+): MemberId | null {
+  const treasurer = state.treasurer?.gateway ?? null;
+  const deputy = deputyOf(context, state);
+  if (member === treasurer) return deputy;
+  return member === deputy ? treasurer : null;
+}

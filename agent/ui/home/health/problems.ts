@@ -93,6 +93,7 @@ const KINDS = {
   changesLost: { codes: "CHANGES_DAMAGED", screen: "admin" },
   treasurer: { codes: "TREASURER_UNCONFIRMED", screen: "backup/accounts" },
   formerTreasurer: { codes: "TREASURER_FORMER", screen: "accounts" },
+  billingBlocks: { codes: "BILLING_BLOCKS_MISSING" },
   noPrices: { codes: "PRICES_NOT_SET POLICY_ENDED", screen: "prices" },
   pricesEnding: { codes: "POLICY_ENDING", screen: "prices" },
   priceService: { codes: "PRICES_SERVICE_DOWN PRICES_SERVICE_INVALID" },

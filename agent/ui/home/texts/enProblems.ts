@@ -89,6 +89,7 @@ export const enProblems: ProblemTexts = {
   changesLost: { title: "Waiting changes may have been lost", means: "The stored list of changes was damaged.", action: "Check that your latest changes have taken effect, and repeat those that have not." },
   treasurer: { title: "The street’s treasurer is not confirmed", means: "Bills arrive, but your gateway does not ask you to pay them.", action: "Ask the street’s administrator to confirm the treasurer, or to take the accounts back." },
   formerTreasurer: { title: "This gateway still has the street’s accounts", means: "Another home is the treasurer now, but your neighbours’ names and bank details are still stored here.", action: "Delete the accounts from this gateway." },
+  billingBlocks: { title: "Older readings for the bills have no second copy", means: "The treasurer’s gateway and its deputy should both keep them, but one of the two has not fetched them all.", action: "Leave both gateways switched on. If this lasts for more than a day, ask your installer." },
   noPrices: { title: "No prices are set", means: "Your street records energy, but nobody is charged or paid for it.", action: PRICES },
   pricesEnding: { title: "Your street’s prices expire soon", means: "They end within two weeks. After that, nobody is charged or paid for energy.", action: PRICES },
   priceService: { title: "Market prices cannot be fetched", means: "The price service gives no usable answer. Your gateway keeps trying.", action: INTERNET },
