@@ -220,7 +220,7 @@ export class JournalFile {
     if (neededBytes > capacityBytes)
       throw new JournalError("JOURNAL_FULL", { path: this.#path, capacityBytes, neededBytes });
 
-    // The new file is complete before the old one is closed, so a power cut leaves one or the other.
+    // The new file takes the old one's name only once it is durable, so a power cut leaves one or the other.
     try {
       const file = await createFile(this.#path, sized, this.#nextNumber, payloads);
       await this.#file.close();

@@ -173,7 +173,7 @@ export class LedgerService {
       missing: body.intervals.reduce((sum, { outcome }) => sum + outcome.missing.length, 0),
     });
 
-    // The listeners come last, because one of them starts the next height (safety rule S5).
+    // The listeners come last, because they read the new state and act on it, which no power cut may undo.
     for (const listener of this.#listeners) listener({ ...validated, certificate });
     for (const listener of this.#heightListeners) listener(header.height);
   }

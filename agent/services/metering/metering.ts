@@ -282,8 +282,8 @@ export class MeteringService {
     // A reading is only as trustworthy as the time at both of its ends.
     const time = before.time === "synchronised" ? end.time : before.time;
 
-    // A meter that sends its counters once an hour has none at the first boundary. Its first counters then also open
-    // the reading.
+    // A meter that sends its counters once an hour never has them at both ends of an interval. Its first counters
+    // are therefore signed as a reading without energy, from which later catch-up readings can start.
     const isPeriodic = this.#reader.schedule.skipsBoundaries(intervalMs);
     const counted = isPeriodic ? countedBoundary(boundary, end.sample, intervalMs) : null;
     const opens = start !== null && counted !== null && this.#options.counters.recalled().length === 0;

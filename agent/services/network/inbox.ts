@@ -131,8 +131,8 @@ function validateReceived(
     return ignore("EPOCH_NOT_REACHED");
   }
 
-  // Only a vote needs the voters to be decoded, so this records whether the message was one, and for which
-  // height.
+  // The decoder asks for the voters only when it decodes a vote. Its question therefore shows that an
+  // unreadable message was a vote, and for which height.
   const asked: Height[] = [];
   const electorsAt = (height: Height) => {
     asked.push(height);
