@@ -4,7 +4,7 @@
  *
  * @source docs/reference/telegram-formats.md
  */
-import type { UnixMs } from "../../agent/core/units.ts";
+import { HOUR_MS, type UnixMs } from "../../agent/core/units.ts";
 import type { MeterKey } from "../../agent/ports/commissioning.ts";
 import type { TelegramFormat } from "../definition/telegramDefinition.ts";
 import type { FoundTelegram, Telegram } from "./telegram.ts";
@@ -17,7 +17,6 @@ const FREQUENT_MS = 120_000;
 const LONGEST_POWER_MS = 30_000;
 /** Ten steps of the coarsest counter. Counters that ignore this much energy are a repetition of old ones. */
 const SURELY_COUNTED_WH = 100;
-const MS_PER_HOUR = 3_600_000;
 /** Released definitions read these formats although the line has a key that the meter does not use. */
 const PLAIN_DESPITE_KEY: readonly TelegramFormat[] = ["p1", "sml", "text"];
 
@@ -81,7 +80,7 @@ export class TelegramSelector {
     this.#periodMs = counterPeriodMs;
     if (isBrief) return "no-counter";
     const lastedMs = Math.min(Math.max(0, atMs - (this.#powerAtMs ?? atMs)), LONGEST_POWER_MS);
-    this.#flowedWh += (Math.abs(quantities.get("activePower")?.value ?? 0) * lastedMs) / MS_PER_HOUR;
+    this.#flowedWh += (Math.abs(quantities.get("activePower")?.value ?? 0) * lastedMs) / HOUR_MS;
     this.#powerAtMs = atMs;
     return telegram;
   }

@@ -1,5 +1,5 @@
 /** Decides whether a telegram can be used for settlement. */
-import type { UnixMs } from "../../agent/core/units.ts";
+import { HOUR_MS, type UnixMs } from "../../agent/core/units.ts";
 import type { Quantity } from "../definition/quantity.ts";
 import type { TelegramFormat } from "../definition/telegramDefinition.ts";
 import { type FoundTelegram, quantitiesOf, type Telegram, type TelegramQuantity } from "./telegram.ts";
@@ -10,7 +10,6 @@ import { isUnread } from "./unreadFormats.ts";
 export const COUNTERS = ["activeEnergyImport", "activeEnergyExport"] as const;
 /** An upper bound on the power through a meter without CTs. */
 const MOST_POWER_W = 100_000;
-const MS_PER_HOUR = 3_600_000;
 
 /** A received telegram that has passed its checks. Only a DLMS list can lack the energy counters. */
 export type ReceivedTelegram = Omit<Telegram, "values"> & {
@@ -47,7 +46,7 @@ export function validateTelegram(
 export function isTrustedTelegram(telegram: ReceivedTelegram, before: ReceivedTelegram | null): boolean {
   if (telegram.isChecked) return true;
   if (before === null || before.meterSerial !== telegram.meterSerial) return false;
-  const mostWh = Math.ceil((MOST_POWER_W * (telegram.atMs - before.atMs)) / MS_PER_HOUR);
+  const mostWh = Math.ceil((MOST_POWER_W * (telegram.atMs - before.atMs)) / HOUR_MS);
   return COUNTERS.every((counter) => {
     const was = before.quantities.get(counter);
     const is = telegram.quantities.get(counter);

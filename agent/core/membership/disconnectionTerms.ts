@@ -5,7 +5,7 @@
  * @source docs/reference/policy-file.md, "Disconnection terms"
  */
 import { type Cbor, count, type Decoder, integer, list, oneOf, tuple } from "../codec.ts";
-import { MINUTE_MS } from "../units.ts";
+import { DAY_MS, MINUTE_MS } from "../units.ts";
 
 /** What triggers a disconnection after the warning: the manager's signature, or the rule alone. */
 export const DISCONNECTION_TRIGGERS = ["manager", "rule"] as const;
@@ -28,7 +28,6 @@ export const MAX_SPARED_DATES = 366;
 export const MAX_OFFSETS = 64;
 
 const DAY_MINUTES = 1_440;
-const DAY_MS = DAY_MINUTES * MINUTE_MS;
 const WEEK_DAYS = 7;
 /** 1 January 1970 was a Thursday. */
 const FIRST_WEEKDAY = 3;

@@ -3,7 +3,9 @@
  *
  * @source docs/reference/meter-faults.md, "Counters"
  */
+
 import type { MeterRole } from "../membership/meterRoles.ts";
+import { HOUR_MS } from "../units.ts";
 import {
   COUNTERS,
   NO_PROGRESS,
@@ -51,7 +53,6 @@ const LEAST_SAMPLES = 5;
 const SLOWEST_SAMPLES_MS = 5_000;
 /** No comparison is possible with fewer steps of a counter. */
 const LEAST_STEPS = 5;
-const MS_PER_HOUR = 3_600_000;
 
 /** Returns the counter without which a meter cannot be settled in a role, or null if it has what it needs. */
 export function lackedCounter(
@@ -116,7 +117,7 @@ export function testCounters(samples: readonly TestSample[], omitsLoads = false)
 /** Returns true if the current power moves the counters far enough for a comparison within `watchMs`. */
 export function canCompare({ activePowerW, stepWh }: TestSample, watchMs: number): boolean {
   const powerW = Math.abs(activePowerW ?? 0);
-  return powerW >= MIN_POWER_W && (powerW * watchMs) / MS_PER_HOUR >= LEAST_STEPS * stepWh;
+  return powerW >= MIN_POWER_W && (powerW * watchMs) / HOUR_MS >= LEAST_STEPS * stepWh;
 }
 
 /** Returns the span from the first change of a counter to the last. A counter that falls or vanishes interrupts it. */

@@ -3,6 +3,7 @@
  *
  * @source docs/reference/meter-faults.md, "Testing with a known load"
  */
+import { HOUR_MS } from "../units.ts";
 import type { TestSample } from "./counterTest.ts";
 
 /**
@@ -14,7 +15,6 @@ export const LOAD_TOLERANCE = 0.35;
 const UNCERTAIN_STEPS = 2;
 /** A sound counter may be this old, as in the running agent's check. */
 const LATE_HOURS = 5 / 60;
-const MS_PER_HOUR = 3_600_000;
 
 /** The energies are net import. */
 export type LoadComparison = {
@@ -61,7 +61,7 @@ function sumsOf(
     const before = samples[at - 1] ?? sample;
     const meanW = ((before.activePowerW ?? 0) + (sample.activePowerW ?? 0)) / 2;
     sums.countedWh += netWh(sample) - netWh(before);
-    sums.impliedWh += (meanW * (sample.atMs - before.atMs)) / MS_PER_HOUR;
+    sums.impliedWh += (meanW * (sample.atMs - before.atMs)) / HOUR_MS;
     sums.stepWh = sample.stepWh;
     sums.highestW = Math.max(sums.highestW, Math.abs(meanW));
   }

@@ -8,7 +8,7 @@
 import type { OrderKind } from "../../core/market/curtail.ts";
 import type { MeterRole } from "../../core/membership/enrolment.ts";
 import { energyOf, hasFallen, type MeterPeriod } from "../../core/metering/energy.ts";
-import { wh } from "../../core/units.ts";
+import { HOUR_MS, wh } from "../../core/units.ts";
 import type { MeterSample } from "../../ports/meter.ts";
 import { registersOf } from "../metering/meterRegisters.ts";
 
@@ -32,7 +32,6 @@ export type PowerBudget = {
 /** One of the household's meters with its latest sample. */
 export type SampledMeter = { readonly role: MeterRole; readonly sample: MeterSample };
 
-const MS_PER_HOUR = 3_600_000;
 const UNLIMITED_PERMILLE = 1000;
 /**
  * The fraction of the other side's power that is relied on. A cloud may take away the rest before the next
@@ -42,7 +41,7 @@ const TRUSTED_SHARE = 0.5;
 
 /** Returns the limit in thousandths of the rated power, from 0 to 1000, rounded down. */
 export function limitPermille({ leftWh, leftMs, timeLapse, otherSideW, ratedW }: PowerBudget): number {
-  const allowedW = (leftWh * MS_PER_HOUR) / (leftMs * timeLapse) + otherSideW * TRUSTED_SHARE;
+  const allowedW = (leftWh * HOUR_MS) / (leftMs * timeLapse) + otherSideW * TRUSTED_SHARE;
   const permille = Math.floor((allowedW * UNLIMITED_PERMILLE) / ratedW);
   return Math.min(UNLIMITED_PERMILLE, Math.max(0, permille));
 }

@@ -3,11 +3,12 @@
  *
  * @source docs/reference/protocol/surplus.md, "The home's power"
  */
+
 import { POWER_STEP_W } from "../../core/surplus/coarsePower.ts";
 import type { SurplusTiming } from "../../core/surplus/timing.ts";
+import { HOUR_MS } from "../../core/units.ts";
 import type { MeterSample } from "../../ports/meter.ts";
 
-const MS_PER_HOUR = 3_600_000;
 /** The longest metered time over which power is derived from energy registers. It suits steps of 10 Wh. */
 const MAX_DERIVED_SPAN_MS = 90_000;
 
@@ -22,7 +23,7 @@ export function samplePower(timing: Pick<SurplusTiming, "timeLapse" | "meterStal
   const derived = new WeakMap<object, { readonly from: MeterSample; readonly powerW: number | null }>();
   return (meter, sample) => {
     if (sample.activePower !== null) return sample.activePower;
-    const neededMs = (sample.resolutionMilliWh * MS_PER_HOUR) / 1_000 / POWER_STEP_W;
+    const neededMs = (sample.resolutionMilliWh * HOUR_MS) / 1_000 / POWER_STEP_W;
     if (neededMs > MAX_DERIVED_SPAN_MS) return null;
     const known = derived.get(meter);
     const spanMs = sample.takenAtMs - (known?.from.takenAtMs ?? Number.NEGATIVE_INFINITY);
@@ -36,7 +37,7 @@ export function samplePower(timing: Pick<SurplusTiming, "timeLapse" | "meterStal
       const mostW = (POWER_STEP_W * neededMs) / meteredMs;
       return Math.max(-mostW, Math.min(mostW, lastW));
     }
-    const powerW = netWh === null ? null : (netWh * MS_PER_HOUR) / meteredMs;
+    const powerW = netWh === null ? null : (netWh * HOUR_MS) / meteredMs;
     derived.set(meter, { from: sample, powerW });
     return powerW;
   };

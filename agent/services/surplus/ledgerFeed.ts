@@ -2,7 +2,7 @@
 import { type Block, readBlock } from "../../core/ledger/blocks/block.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { signerFor } from "../../core/membership/roster.ts";
-import { height } from "../../core/units.ts";
+import { HOUR_MS, height } from "../../core/units.ts";
 import { blockRun, storedBlocks } from "../../history/storedBlocks.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -14,7 +14,6 @@ export type LedgerFeedModules = {
   readonly store: Pick<LedgerStore, "block" | "blocks" | "base">;
 };
 
-const MS_PER_HOUR = 3_600_000;
 /** A week of five-minute intervals. Only a test street has more blocks in a week. */
 const MAX_HISTORY_BLOCKS = 2_016;
 
@@ -39,7 +38,7 @@ export async function readHistory(
   if (head === 0) return;
   const count = Math.min(
     MAX_HISTORY_BLOCKS,
-    Math.ceil((HISTORY_DAYS * 24 * MS_PER_HOUR) / (intervalMs * timeLapse)),
+    Math.ceil((HISTORY_DAYS * 24 * HOUR_MS) / (intervalMs * timeLapse)),
   );
   const week = { from: height(Math.max(1, store.base, head - count)), to: height(head - 1) };
   const reader = { block: store.block, blocks: (range: typeof week) => blockRun(store, range) };
@@ -55,7 +54,7 @@ export async function readHistory(
 /** Adds a block's intervals. The metering points of a site count as their gateway. */
 function addBlock({ ledger }: LedgerFeedModules, settled: SettledPower, { body }: Block): void {
   const { roster, genesis } = ledger.next;
-  const perWh = MS_PER_HOUR / (genesis.intervalMs * genesis.timeLapse);
+  const perWh = HOUR_MS / (genesis.intervalMs * genesis.timeLapse);
   for (const { interval, outcome } of body.intervals) {
     const powers = new Map<MemberId, number>();
     for (const { member, position } of outcome.positions) {
