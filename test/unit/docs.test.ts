@@ -104,6 +104,25 @@ docs("pages and sources name npm scripts and rigs that exist", () => {
   assert.equal(unknown, []);
 });
 
+docs("the npm scripts that released manuals gave to users still exist", () => {
+  const released = [
+    "start",
+    "card",
+    "case-study",
+    "deb",
+    "docs",
+    "image",
+    "package",
+    "rig",
+    "sign",
+    "site:demo",
+  ];
+  assert.equal(
+    released.filter((script) => !SCRIPTS.includes(script)),
+    [],
+  );
+});
+
 docs("an npm script or a rig that does not exist is named", () => {
   const right = "`npm run -s edso -- status`, `npm run rig -- years --days 12`, `npm run rig -- NAME`";
   const wrong = "`npm run years`, `npm run --silent bench:bus`, `npm run rig -- nothing`";
