@@ -1,6 +1,6 @@
 /**
  * Goes through every route in every role, before and after that role has ended, on a real street and a real site. It
- * searches each answer for a neighbour's reading, name and IBAN. A new route fails until it is in `roles/admitted.ts`.
+ * searches each answer for a neighbour's reading, balance, name and IBAN. A new route fails until it is in `roles/admitted.ts`.
  */
 
 import { randomBytes } from "node:crypto";
@@ -15,6 +15,7 @@ import { readTenants } from "../../../agent/config/stored/tenantsFile.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { meteringPointIdOf } from "../../../agent/core/membership/meteringPoints.ts";
+import { microCoins } from "../../../agent/core/units.ts";
 import { withBilledHouse } from "../../support/accounts/billedHouse.ts";
 import { type BilledStreet, hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { type Desk, withTreasurers } from "../../support/accounts/treasurers.ts";
@@ -31,7 +32,10 @@ const HOUR = hourAt("2026-03-30 22:00");
 /** In that hour dep3 supplies every home, so dep5's reading is also a trade between two neighbours. */
 const PLANTED_WH = 7_919;
 const FLOWS = { [`dep5 ${HOUR}`]: [0, PLANTED_WH], [`dep3 ${HOUR}`]: [10_900, 0] } as const;
+/** The two days of trading change only the last two digits of this many euros. */
+const CREDIT = { kind: "issue", to: memberIdOfKey("dep5"), amount: microCoins(6_543_250_000_000n) } as const;
 const SMALL_FLOWS = Object.fromEntries([1, 2, 4, 6].map((home) => [`dep${home} ${HOUR}`, [0, 300] as const]));
+const PLAN = { planted: { ...FLOWS, ...SMALL_FLOWS }, transactions: { "2026-03-31 12:00": CREDIT } };
 
 /** A gateway with its planted facts, and the requests that would show them. */
 type Gateway = {
@@ -61,6 +65,7 @@ function plantedIn(block: Uint8Array, member: string, interval: number, ...numbe
   assert.ok(register > 2 ** 16, "a shorter number would occur by chance");
   return {
     reading: [signature, encode(register), new RegExp(`[:,[]-?(${[register, ...numbers].join("|")})[,\\]}]`)],
+    balance: [/(?<!\w)6[.,]?543[.,]?2\d\d/],
     name: [/Plantedname/],
     iban: [new RegExp(IBAN.replace(/.{4}/g, "$& ?"))],
   };
@@ -141,7 +146,7 @@ function differences(who: string, seen: Tour, role: Role, sees: Tour["found"], m
     ...(mayBeRefused
       ? []
       : only(admittedTo(role), seen.admitted).map((route) => `${who} ${route} is closed`)),
-    ...(["reading", "name", "iban"] as const).flatMap((fact) => [
+    ...(["reading", "balance", "name", "iban"] as const).flatMap((fact) => [
       ...only(seen.found[fact], sees[fact]).map((route) => `${who} ${route} shows the ${fact}`),
       ...only(sees[fact], seen.found[fact]).map((route) => `${who} ${route} lacks the ${fact}`),
     ]),
@@ -179,7 +184,7 @@ async function gatewayOf({ data, nowMs, ok }: Desk, { street }: BilledStreet): P
 }
 
 test("in a street, each role sees only its share of a neighbour's data, and none of it after its end", () =>
-  withTreasurers({ planted: { ...FLOWS, ...SMALL_FLOWS } }, async (deskOf, street) => {
+  withTreasurers(PLAN, async (deskOf, street) => {
     const treasurer = await deskOf("dep2");
     const successor = await deskOf("dep3");
     const member = await deskOf("dep4");
@@ -193,6 +198,7 @@ test("in a street, each role sees only its share of a neighbour's data, and none
       for (let block = 0; block < 3; block += 1) await street.nextBlock();
     };
     const wholeStreet = {
+      balance: ["GET /api/v1/accounts"],
       reading: [
         "GET /api/v1/blocks",
         "GET /api/v1/blocks/{height}",
@@ -202,11 +208,12 @@ test("in a street, each role sees only its share of a neighbour's data, and none
     };
     const accounts = (...names: string[]) => names.map((name) => `POST /page/v1/accounts/${name}`);
     const forBills = {
+      balance: ["GET /page/v1/admin/moves/:account", ...accounts("items", "review", "state")],
       name: accounts("download", "history", "items", "review", "state"),
       iban: accounts("history", "state"),
     };
 
-    // The treasurer's gateway has all three facts, so every role is tried there.
+    // The treasurer's gateway has all the facts, so every role is tried there.
     const visits: Readonly<Record<string, Visit>> = {
       stranger: STRANGER,
       guest: GUEST,

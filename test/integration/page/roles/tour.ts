@@ -4,7 +4,9 @@ import * as assert from "uvu/assert";
 import { allRoutes } from "../../../support/web/allRoutes.ts";
 
 /** The forms in which a fact can appear. A pattern is matched against text, and bytes against any binary data. */
-export type Planted = Readonly<Record<"reading" | "name" | "iban", readonly (RegExp | Uint8Array)[]>>;
+export type Planted = Readonly<
+  Record<"reading" | "balance" | "name" | "iban", readonly (RegExp | Uint8Array)[]>
+>;
 
 /** What turns a route into a request that has an answer. */
 export type Examples = {
