@@ -10,6 +10,14 @@ import { base64, bytesOf } from "./blocks.ts";
 import type { InferReadonly } from "./commonSchemas.ts";
 import type { ResponseFormat } from "./endpoint.ts";
 
+/** The times in the middle of a household's history for which its gateway has nothing. */
+export const historyGaps = z
+  .array(z.object({ from: z.int(), to: z.int() }))
+  .optional()
+  .describe(
+    "The intervals `[from, to)` after the first statement archive that have neither an archive nor blocks.",
+  );
+
 /** Disk usage, as included in `GET /api/v1/status`. */
 export const diskUsageView = z.object({
   freeBytes: z.int(),
@@ -23,6 +31,7 @@ export const diskUsageView = z.object({
     .describe(
       "Present if the blocks reach back to this home's admission, so that it fetches no earlier ones.",
     ),
+  gaps: historyGaps,
   yearsLeft: z
     .number()
     .nullable()

@@ -219,6 +219,23 @@ test("History says that earlier days are still being fetched, but not for a day 
   await withHome({ ledger: { ...statusAt(300).ledger, base: 256 }, room }, "en-GB", act);
 });
 
+test("History and Money name a gap in the home's history, but only for a period that it touches", async () => {
+  const act = async (tab: Tab) => {
+    for (const screen of ["history", "money"]) {
+      await tab.evaluate(`location.hash = '#/${screen}/day/3'`);
+      await shows(tab, "Your gateway has no figures from");
+      await tab.evaluate(`location.hash = '#/${screen}/day/0'`);
+      await eventually(
+        "the note has gone",
+        async () => !String(await tab.evaluate("document.body.innerText")).includes("has no figures from"),
+      );
+    }
+  };
+  const sizes = { freeBytes: 2 ** 32, ledgerBytes: 1, statementsBytes: 1, yearsLeft: null };
+  const gaps = [{ from: RUNNING - 5 * 96, to: RUNNING - 2 * 96 }];
+  await withHome({ room: { ...sizes, heldDays: 2, keptDays: 60, gaps } }, "en-GB", act);
+});
+
 test("a German owner sees the neighbours in the picture, whole names, bills, and no English outside the details", async () => {
   const health = healthWith(
     ["error", "PEERS_TOO_FEW"],

@@ -6,6 +6,7 @@ import * as z from "zod";
 import { boostRelayView } from "../boostRelay.ts";
 import { type InferReadonly, microCoinsText } from "../commonSchemas.ts";
 import { faultView } from "../health.ts";
+import { historyGaps } from "../history.ts";
 import { admissionView } from "../joining.ts";
 import { curtailmentView } from "../status.ts";
 import { surplusView } from "../surplus.ts";
@@ -69,6 +70,7 @@ const homeView = z.object({
     .int()
     .optional()
     .describe("The whole days of history that the gateway has. Present only while it lacks earlier ones."),
+  gaps: historyGaps,
   dso: z.string().nullable(),
   voters: z.object({ total: z.int(), connected: z.int() }),
   neighbours: z

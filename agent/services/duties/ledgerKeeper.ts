@@ -76,7 +76,8 @@ const REQUEST_TIMEOUT_MS = 10_000;
 
 type StoredSizes = Readonly<
   Record<"ledger" | "statements", { readonly bytes: number; readonly days: number }>
->;
+> & { readonly gaps: readonly Intervals[] };
+type Intervals = { readonly from: number; readonly to: number };
 
 /** Prunes and backfills one ledger. */
 export class LedgerKeeper {
@@ -253,11 +254,24 @@ function beforeNextFetch(base: Height): Height {
 async function storedSizesOf({ context, store, statements, ledger }: KeeperModules): Promise<StoredSizes> {
   const { intervalMs, firstInterval } = context.genesis;
   const first = store.base === 0 ? firstInterval : (await storedHeader(store, store.base)).from;
-  const stated = ((await statements?.ranges()) ?? []).reduce((sum, { from, to }) => sum + to - from, 0);
+  const archives = (await statements?.ranges()) ?? [];
+  const stated = archives.reduce((sum, { from, to }) => sum + to - from, 0);
   return {
     ledger: { bytes: await store.sizeBytes(), days: daysOf(ledger.state.nextInterval - first, intervalMs) },
     statements: { bytes: (await statements?.sizeBytes()) ?? 0, days: daysOf(stated, intervalMs) },
+    gaps: gapsBetween([...archives, { from: first, to: Number.POSITIVE_INFINITY }]),
   };
+}
+
+/** Returns what lies between the ranges. They may overlap, because a ledger can be downloaded again. */
+function gapsBetween(ranges: readonly Intervals[]): readonly Intervals[] {
+  const gaps: Intervals[] = [];
+  let reached: number | undefined;
+  for (const { from, to } of ranges.toSorted((one, other) => one.from - other.from)) {
+    if (reached !== undefined && from > reached) gaps.push({ from: reached, to: from });
+    reached = Math.max(reached ?? to, to);
+  }
+  return gaps;
 }
 
 async function diskUsageOf(modules: KeeperModules, stored: StoredSizes): Promise<DiskUsageView> {
@@ -271,6 +285,7 @@ async function diskUsageOf(modules: KeeperModules, stored: StoredSizes): Promise
     statementsBytes: diskUsage.statements.bytes,
     heldDays: Math.floor(diskUsage.ledger.days),
     keptDays: diskUsage.keptDays,
+    ...(stored.gaps.length > 0 && { gaps: stored.gaps }),
     yearsLeft: yearsLeft(diskUsage, intervalMs),
   };
 }

@@ -1,15 +1,20 @@
 /** Selects the day, week, month or year that a screen shows. */
 
 import type { VNode } from "preact";
+import { dateText } from "../shared/format.ts";
 import { beginOf, startOf, type Unit } from "./calendar.ts";
 import { Icon } from "./components.tsx";
+import { laterTexts } from "./laterTexts.ts";
 import type { LiveProps } from "./live.ts";
 import { day, month, shortDay, t } from "./messages.ts";
+import { rangeOf } from "./queries.ts";
 
 /**
  * The maximum number of periods to go back. It exceeds the age of any ledger and still gives a valid date.
  */
 const MAX_BACK = 20_000;
+
+const dayOfYear = dateText({ day: "numeric", month: "long", year: "numeric" });
 
 /** A period, and how many such periods it lies before the current one. */
 export type Period = { readonly unit: Unit; readonly back: number };
@@ -35,7 +40,10 @@ export function Stepper({
     year: new Date(fromMs).getFullYear(),
   };
   const hasEarlier = fromMs > startOf(live.street, live.street.firstInterval);
-  const { heldDays } = live.home;
+  const { heldDays, gaps = [] } = live.home;
+
+  const shown = rangeOf(live, unit, back);
+  const dateOf = (interval: number) => dayOfYear(startOf(live.street, interval));
   return (
     <>
       <div class="stepper">
@@ -46,6 +54,13 @@ export function Stepper({
       {heldDays !== undefined && fromMs < beginOf("day", live.todayMs, heldDays - 1) && (
         <p class="quiet">○ {t.lacksPast}</p>
       )}
+      {gaps
+        .filter(({ from, to }) => from < shown.to && to > shown.from)
+        .map(({ from, to }) => (
+          <p class="quiet" key={from}>
+            ○ {laterTexts.historyGap(dateOf(from), dateOf(to - 1))}
+          </p>
+        ))}
     </>
   );
 }

@@ -150,6 +150,7 @@ function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
     keepsRecords: status.keepsRecords === true,
     lastInterval: ledger.lastInterval,
     ...(lacksPast(status) && { heldDays: freeSpace?.heldDays ?? 0 }),
+    ...(freeSpace?.gaps && { gaps: freeSpace.gaps }),
     ...agreementOf(status),
     voters: { total: voters.total, connected: voters.connected },
     counters: status.meters.map(({ role, importWh, exportWh }) => ({

@@ -21,7 +21,7 @@ import { encodeInclusionProof, inclusionProofOf } from "../../../agent/core/ledg
 import { encodeState } from "../../../agent/core/ledger/state/state.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { height, intervalIndex } from "../../../agent/core/units.ts";
-import { KEEPER_CHECK_MS } from "../../../agent/services/duties/ledgerKeeper.ts";
+import { KEEPER_CHECK_MS, LedgerKeeper } from "../../../agent/services/duties/ledgerKeeper.ts";
 import { LedgerAudit } from "../../../agent/services/ledger/ledgerAudit.ts";
 import type { Unaudited } from "../../../agent/services/ledger/ledgerOpening.ts";
 import { openChain } from "../../../agent/services/ledger/ledgerOpening.ts";
@@ -89,6 +89,19 @@ const statementOf = async (disk: StoreDisk, ...args: readonly string[]) =>
   (await asked(disk, ["statement", "--json", ...args])).json() as StatementView;
 const hour = (count: number) => String(context.genesis.firstInterval + count);
 const exported = Buffer.from((await asked(pruned, ["ledger", "export", "--format", "cbor"])).out, "latin1");
+
+/** Returns the gaps that the status of a gateway with this disk has. */
+async function gapsOf(disk: ReturnType<typeof withArchives>) {
+  const keeper = new LedgerKeeper({
+    ...modulesOf(disk),
+    ledger: { state: head },
+    clock: new FakeClock(),
+    disk: { status: async () => ({ freeBytes: 0 }) },
+  } as never);
+  await keeper.start();
+  keeper.stop();
+  return keeper.room!.gaps;
+}
 
 /** Returns a street just after its last block, in which every member has this ledger. */
 async function streetWith(disk: StoreDisk): Promise<MemoryStreet> {
@@ -191,6 +204,11 @@ pruning(
     assert.is(await memoryStore(disk).blockAbove(height(0)), 512);
     assert.equal(await statementOf(disk, "--to", hour(300)), await statementOf(whole, "--to", hour(260)));
     assert.match((await asked(disk, ["statement"])).error, "the statement covers only");
+
+    // The balance after the gap comes from the street's state, and not from the lines that the gateway has.
+    assert.equal(await statementOf(disk), await statementOf(whole, "--from", hour(512)));
+    assert.equal(await gapsOf(disk), [{ from: Number(hour(260)), to: Number(hour(511)) }]);
+    assert.is(await gapsOf(pruned), undefined);
   },
 );
 

@@ -12,6 +12,7 @@ export const deLater: LaterTexts = {
   access: deAccess,
   admission: deAdmission,
   counters: { generation: "Erzeugung", consumption: "Verbrauch", grid: "Netzbezug", export: "Einspeisung" },
+  historyGap: (first, last) => `Ihr Gateway hat keine Werte vom ${first} bis zum ${last}, daher fehlen sie hier. Ihr Kontostand enthält diese Zeit.`,
   compare: {
     title: "Prüfen Sie Ihre Zählerstände",
     text: "Vergleichen Sie diese Werte mit der Anzeige Ihrer Zähler. Die letzten Ziffern können leicht abweichen.",

@@ -11,6 +11,7 @@ export const enLater = {
   access: enAccess,
   admission: enAdmission,
   counters: { generation: "Generation", consumption: "Consumption", grid: "Grid import", export: "Grid export" } as Readonly<Record<string, string>>,
+  historyGap: (first: string, last: string) => `Your gateway has no figures from ${first} to ${last}, so they are missing here. Your balance includes that time.`,
   compare: {
     title: "Check your meter readings",
     text: "Compare these readings with the displays on your meters. The last digits may have advanced slightly.",
