@@ -6,9 +6,11 @@ import { deputyOf } from "../../../agent/core/ledger/chain/billingKeepers.ts";
 import { NO_REVISION } from "../../../agent/core/ledger/state/treasurer.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { height } from "../../../agent/core/units.ts";
-import { KEEPER_CHECK_MS } from "../../../agent/services/duties/ledgerKeeper.ts";
+import { KEEPER_CHECK_MS, LedgerKeeper } from "../../../agent/services/duties/ledgerKeeper.ts";
 import { NeededPast } from "../../../agent/services/duties/neededPast.ts";
 import { PAST_FREE_BYTES } from "../../../agent/services/network/backfill.ts";
+import { syncPeers } from "../../../agent/services/network/syncPeers.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
 import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
 import { commitPaper, paperLedger, type Wish } from "../../support/ledger/paperLedger.ts";
 import { AGED_BLOCKS, agedStreet, withArchives } from "../../support/streets/agedStreet.ts";
@@ -114,6 +116,29 @@ test("the treasurer and the deputy both report that one of them lacks blocks, un
 
   assert.equal(whileFull, ["dep1: The gateway of dep2 is the deputy", "dep2: This gateway is the deputy"]);
   assert.equal(afterwards, []);
+});
+
+test("the deputy does not report blocks that the treasurer lacks too", async () => {
+  const lackingWhenTreasurerBeginsAt = async (lowest: number) => {
+    const clock = new FakeClock();
+    const peers = syncPeers(clock, Math.random);
+    peers.claim(ledger.next.roster.byId.get(idOf("dep1"))!.peerId, ledger.state.height, height(lowest));
+    const keeper = new LedgerKeeper({
+      context,
+      clock,
+      ledger,
+      peers,
+      enrolled: { name: "dep2", id: idOf("dep2") },
+      store: { ...memoryStore(whole), base: 512 },
+      disk: { status: async () => ({ freeBytes: 0 }) },
+    } as never);
+    await keeper.start();
+    keeper.stop();
+    return keeper.lacking;
+  };
+
+  assert.is(await lackingWhenTreasurerBeginsAt(256), idOf("dep2"));
+  assert.is(await lackingWhenTreasurerBeginsAt(512), null);
 });
 
 test("the deputy is a founder that votes, and another voter only if there is none", () => {
