@@ -104,7 +104,7 @@ test("the treasurer and the deputy both report that one of them lacks blocks, un
     const reports: string[] = [];
     for (const { name, agent } of street.gateways)
       for (const { code, says } of (await agent.status()).health.faults)
-        if (code === "BILLING_BLOCKS_MISSING") reports.push(`${name}: ${says.split(",")[0]}`);
+        if (code.startsWith("BILLING_")) reports.push(`${name} ${code}: ${says.split(",")[0]}`);
     return reports;
   };
 
@@ -114,7 +114,10 @@ test("the treasurer and the deputy both report that one of them lacks blocks, un
   const afterwards = await reportsAfter(15);
   await street.stop();
 
-  assert.equal(whileFull, ["dep1: The gateway of dep2 is the deputy", "dep2: This gateway is the deputy"]);
+  assert.equal(whileFull, [
+    "dep1 BILLING_BLOCKS_MISSING: The gateway of dep2 is the deputy",
+    "dep2 BILLING_BLOCKS_MISSING: This gateway is the deputy",
+  ]);
   assert.equal(afterwards, []);
 });
 
