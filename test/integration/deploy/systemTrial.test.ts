@@ -111,6 +111,23 @@ function declareRestoredFiles(gateway: SystemWorld): void {
     assert.equal([await gateway.versionOf("wifi"), await gateway.world.read(SETTING)], ["3", "mine\n"]);
     await gateway.sh("rm /usr/bin/wifi-1; dpkg-divert --local --no-rename --remove /usr/bin/wifi-1");
   });
+
+  test("undoing keeps the files that the update has declared as its settings, or has moved", async () => {
+    const [own, other, moved] = ["own", "other", "moved"].map((name) => `${NETWORK_FILES}/${name}.conf`);
+    await gateway.sh(`echo mine | tee ${SETTING} ${own} ${other}`);
+    await gateway.publish("added", "1", { tree: `conffile ${other} packaged` });
+    await gateway.publish("wifi", "2", {
+      field: "Depends: added",
+      tree: `conffile ${own} packaged; conffile ${moved} packaged; conffile ${NETWORK_FILES}/new.conf faulty
+        script postinst 'mv ${SETTING} ${moved}'`,
+    });
+    await gateway.night();
+    assert.equal([await gateway.versionOf("wifi"), await gateway.versionOf("added")], ["1", null]);
+    assert.is(
+      await gateway.sh(`cd ${NETWORK_FILES}; grep . *.conf; dpkg --purge added >&2`),
+      "other.conf:mine\nown.conf:mine\nwifi.conf:mine\n",
+    );
+  });
 }
 
 function declareStuckPackage(gateway: SystemWorld): void {
