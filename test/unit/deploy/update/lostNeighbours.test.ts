@@ -3,7 +3,13 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { AgentStatus } from "../../../../deploy/update/health.ts";
-import { noteNeighbours, systemPostponement } from "../../../../deploy/update/lostNeighbours.ts";
+import {
+  afterLook,
+  afterTurn,
+  NO_ABSENCES,
+  noteNeighbours,
+  systemPostponement,
+} from "../../../../deploy/update/lostNeighbours.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const MINUTE_MS = 60_000;
@@ -74,6 +80,11 @@ const CASES: readonly (readonly [string, IsOffline, readonly number[]])[] = [
     (name, night) => name === "ann" || (name === "bob" && night >= 8),
     [7],
   ],
+  [
+    "a gateway that does not return begins a week although it was offline some days before",
+    (name, night) => name === "ann" && (night === 0 || night >= 8),
+    [7],
+  ],
 ];
 for (const [name, isOffline, free] of CASES)
   test(name, async () => assert.equal(await freeNights(10, isOffline), free));
@@ -81,6 +92,26 @@ for (const [name, isOffline, free] of CASES)
 test("neighbours that fail their trials in turn delay an update by at most three weeks", async () => {
   const failsWeekly: IsOffline = (name, night, minute) => night === 6 * NAMES.indexOf(name) && minute < 20;
   assert.equal(await freeNights(22, failsWeekly), [21]);
+});
+
+const inRotation: IsOffline = (name, night) => name === NAMES[Math.floor(night / 6) % 4];
+
+test("homes that are offline in rotation delay an update by four weeks", async () => {
+  assert.equal(await freeNights(29, inRotation), [28]);
+});
+
+test("a gateway that goes first after those four weeks and does not return still costs a week", async () => {
+  const isOffline: IsOffline = (name, night, minute) =>
+    inRotation(name, night, minute) || (name === "eva" && night >= 28);
+  assert.equal(await freeNights(36, isOffline), [35]);
+});
+
+test("a wait that was ended by hand does not count for an update two months later", () => {
+  const neighbours = [{ name: "ann", isVoter: true, state: "away" }];
+  const { absences } = afterTurn(afterLook(NO_ABSENCES, neighbours, FIRST_NIGHT_MS), FIRST_NIGHT_MS);
+  const laterMs = FIRST_NIGHT_MS + 60 * DAY_MS;
+  const seen = afterLook(afterLook(absences, [], laterMs), neighbours, laterMs);
+  assert.is(afterTurn(seen, laterMs).why, "ann has not returned");
 });
 
 test.run();
