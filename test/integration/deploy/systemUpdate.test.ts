@@ -9,6 +9,8 @@ import { OLD } from "./updateWorld.ts";
 
 const PROBLEM = "/run/edso-update/system.json";
 
+const HOME = "/var/lib/edso-update/system";
+
 const test = suite("updates of the operating system");
 const gateway = await SystemWorld.start();
 if (typeof gateway === "string") leaveOut("updates of the operating system", gateway);
@@ -19,6 +21,7 @@ else {
   test.after(() => gateway.world.stop());
   declareUpdates(gateway);
   declareFaults(gateway);
+  declareLastingObstacles(gateway);
 }
 test.run();
 
@@ -109,6 +112,68 @@ function declareFaults(gateway: SystemWorld): void {
     assert.is((await problem()).why, "apt keeps back tool");
     await gateway.sh("apt-mark hold tool");
     await gateway.run();
+    assert.not.ok(world.system.has(PROBLEM));
+  });
+}
+
+function declareLastingObstacles(gateway: SystemWorld): void {
+  const { world } = gateway;
+
+  test("a source that has closed is reported, and the updates of the others are installed", async () => {
+    await gateway.install("extra", "1");
+    await gateway.sh(`rm /srv/packages/extra_*; echo 'Suite: a' >/srv/packages/Release
+      echo 'deb [trusted=yes] copy:/srv/closed ./' >/etc/apt/sources.list.d/closed.list`);
+    await gateway.publish("board", "2");
+    // apt still has the last list of the closed source, which offers a newer version.
+    await gateway.sh(`cd /srv/packages
+      printf 'SHA256:\\n %s %s Packages\\n' "$(sha256sum <Packages | cut -c 1-64)" "$(stat -c %s Packages)" >>Release
+      printf 'Package: extra\\nVersion: 1:2\\nArchitecture: all\\nFilename: ./extra.deb\\nSize: 9\\nSHA256: %064d\\n' 0 \\
+        >/var/lib/apt/lists/_srv_closed_._Packages`);
+
+    assert.equal(await gateway.night(), ["restart", "failure"], gateway.output);
+    assert.equal([await gateway.versionOf("board"), await gateway.versionOf("extra")], ["2", "1"]);
+    assert.match(await world.read(PROBLEM), /Some updates.*srv\/closed\/.*extra\.deb/);
+
+    await gateway.sh(
+      "rm /etc/apt/sources.list.d/closed.list /srv/packages/Release /var/lib/apt/lists/*Release",
+    );
+    assert.is(await gateway.run(), "done", gateway.output);
+    assert.not.ok(world.system.has(PROBLEM));
+  });
+
+  test("a gateway that is switched off whenever it waits gives up the night, and then its turn", async () => {
+    await gateway.publish("board", "3");
+    await world.put("/root/on-sleep", "kill -KILL 0");
+    const waits = [];
+    for (let day = 1; day <= 6; day++) {
+      assert.is(await gateway.run(), "power cut");
+      waits.push(/Waiting until/.test(gateway.output) ? "night" : "turn");
+      await gateway.sh(`sed -i '/^2020-/!s/..*/2020-01-0${day}/' ${HOME}/missed`);
+    }
+    assert.equal(waits, ["night", "night", "turn", "turn", "turn", "turn"]);
+
+    assert.equal(await gateway.night(), ["restart", "done"], gateway.output);
+    assert.equal(
+      [await gateway.versionOf("board"), await gateway.sh(`ls ${HOME}; rm /root/on-sleep`)],
+      ["3", ""],
+    );
+  });
+
+  test("a wait for neighbours is reported from its tenth day until it ends, also after a boot", async () => {
+    await gateway.publish("board", "4");
+    await world.setNeighbour("away");
+    await gateway.sh(`seq -f '2020-01-%02g ann has not returned' 9 >${HOME}/postponed`);
+    assert.is(await gateway.run(), "done");
+    assert.match(await world.read(PROBLEM), /postponed since 2020-01-01.*zoe has not returned/);
+    assert.not.match(await world.read(`${HOME}/missed`), /\d/, "a postponed turn was not missed");
+
+    await gateway.boot();
+    await world.put("/root/on-sleep", "rm /root/on-sleep; kill -KILL 0");
+    assert.is(await gateway.run(), "power cut");
+    assert.match(await world.read(PROBLEM), "zoe has not returned");
+
+    await gateway.passDays(7);
+    assert.is(await gateway.run(), "restart", gateway.output);
     assert.not.ok(world.system.has(PROBLEM));
   });
 }
