@@ -8,6 +8,13 @@ import { DESK, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 import { FOREIGN_WH, fakeStreet } from "../support/fakes/fakeStreet.ts";
 
 const MAX_BYTES = 50_000;
+const MIN_GAP_PX = 10;
+/** Measures the space that is left between the names of two houses if both fill their lines. */
+const SMALLEST_GAP = `Math.min(...[...document.querySelectorAll(".houses .name")].map((name) => {
+  const text = document.createRange();
+  text.selectNodeContents(name);
+  return Math.round(name.parentElement.getBoundingClientRect().width - text.getBoundingClientRect().width);
+}))`;
 /** The sentences name the trades, and then the DSO with the confirmations. */
 const STREETS = [
   [
@@ -45,6 +52,7 @@ for (const [homes, offline, language, ...sentences] of STREETS)
       for (const look of [{ ...PHONE, scheme: "dark" } as const, DESK]) {
         await tab.look(look);
         assert.equal(await pageFlaws(tab), []);
+        assert.ok((await tab.evaluate(SMALLEST_GAP)) >= MIN_GAP_PX, `${await tab.evaluate(SMALLEST_GAP)} px`);
         for (const part of [".headline + .headline", ".houses"]) {
           const { y, height } = (await tab.page.locator(part).boundingBox())!;
           assert.ok(y + height < look.height * 0.9, part);
