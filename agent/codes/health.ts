@@ -66,7 +66,7 @@ export const HEALTH = {
   PEER_LONG_ABSENT: { what: "A neighbour is offline, and has been absent for three weeks or more.", next: "if that household has left for good, ask the GridAdmin to move it out while the street still has a quorum (see docs/guides/moves.md)" },
   PEER_NOT_LINKED: { what: "a neighbour's port is open, but no connection to its gateway is established", next: "wait a minute; then compare the chain id in `edso status --verbose` on both gateways, and check that the address still belongs to that gateway" },
   PEER_NO_ADDRESS: { what: "a neighbour has no known address, or its host name cannot be resolved", next: "run `edso doctor` on that gateway; it must connect to this one, either directly or through a publicly reachable gateway or a relay" },
-  PEER_OFFLINE: { what: "A neighbour's gateway is offline.", next: "ask that household to check its gateway's power and network cable" },
+  PEER_OFFLINE: { what: "A neighbour's gateway is offline.", next: "ask that household whether its gateway is switched on and connected" },
   PEER_REFUSES: { what: "a neighbour's computer responds, but nothing is listening on its port", next: "start its agent by running `sudo systemctl restart edso` on that gateway" },
   PEER_SILENT: { what: "a neighbour's computer is not responding", next: "check its power and network cable, and any routers and firewalls in between; if it is running, its address may have changed (see docs/guides/add-a-home.md#when-an-address-changes)" },
   PORT_NAME_UNSTABLE: { what: "the adapter's device name has a number that can change when it is plugged in again", next: "set `port` to the adapter's path under /dev/serial/by-id" },

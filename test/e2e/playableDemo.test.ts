@@ -143,6 +143,8 @@ async function stopDso(tab: Tab): Promise<void> {
 
   await tab.press("Warning");
   await tab.sees("One more offline home would stop your street");
+  await tab.sees("Your street has replaced its previous DSO, and has elected");
+  assert.not.match(await tab.evaluate("document.body.textContent"), "cable");
   await tab.press("Start ");
   await tab.sees("has now settled that energy late");
   await tab.evaluate("location.hash = '#/health'");

@@ -81,6 +81,10 @@ const homeView = z.object({
     .array(z.string())
     .optional()
     .describe("The voters that are known to have voted for the newest block."),
+  isDsoReplacement: z
+    .literal(true)
+    .optional()
+    .describe("Present during the whole term of a DSO that took office after a recall."),
   recallVotes: z
     .int()
     .optional()

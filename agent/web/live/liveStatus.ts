@@ -171,13 +171,15 @@ function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
 
 /** Returns who has computed the newest block, who has confirmed it, and who is online. */
 function agreementOf({ office, ledger, neighbours, confirmedBy }: StatusView) {
-  const isJustElected = office?.mandate.kind === "recall" && office.sinceHeight === ledger.height;
+  const isDsoReplacement = office?.mandate.kind === "recall";
+  const isJustElected = isDsoReplacement && office.sinceHeight === ledger.height;
   return {
     dso: office?.dsoName ?? null,
     ...(neighbours && {
       neighbours: neighbours.map(({ name, state }) => ({ name, isOnline: state !== "away" })),
     }),
     ...(confirmedBy && { confirmedBy }),
+    ...(isDsoReplacement && { isDsoReplacement }),
     ...(isJustElected && { recallVotes: office.mandate.signedBy.length }),
   };
 }

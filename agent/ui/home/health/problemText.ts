@@ -7,7 +7,7 @@ import { locale } from "../../shared/locale.ts";
 import type { HealthTexts } from "../texts/enHealth.ts";
 import type { Problem, ProblemText } from "./problems.ts";
 
-type Home = Pick<HomeView, "voters" | "displayNames">;
+type Home = Pick<HomeView, "voters" | "displayNames"> & Partial<Pick<HomeView, "dso" | "isDsoReplacement">>;
 
 const MAX_NAMES = 4;
 
@@ -28,11 +28,25 @@ export function problemText(
   const list = new Intl.ListFormat(locale).format(listed);
   const isCutOff = problem.kind === "tooFew" && home?.voters.connected === 1;
   const about = problem.kind === "newAddress" ? "address" : isOffline ? "offline" : "concerns";
+  const text = texts.problems[isCutOff ? "cutOff" : problem.kind];
+  const election = electionText(problem, home, texts);
   return {
-    ...texts.problems[isCutOff ? "cutOff" : problem.kind],
+    ...text,
+    means: election === null ? text.means : `${election} ${text.means}`,
     screen: isCutOff ? "settings/address" : problem.screen,
     about: list && texts[about](list),
   };
+}
+
+/** Says what a street that still settles has done, or will do, about a DSO that has failed. */
+function electionText(problem: Problem, home: Home | null, { dso }: HealthTexts): string | null {
+  if (!home?.dso || (problem.kind !== "offline" && problem.kind !== "noReserve")) return null;
+  const name = isolateName(shownName(home.dso, home.displayNames));
+
+  const causes = [problem, ...problem.effects].flatMap((one) => one.causes);
+  if (causes.some(({ code, subject }) => code === "PEER_OFFLINE" && subject === home.dso))
+    return dso.offline(name);
+  return home.isDsoReplacement ? dso.elected(name) : null;
 }
 
 /** A meter's subject is a metering point, or a role that is followed by its place. Other subjects are technical. */

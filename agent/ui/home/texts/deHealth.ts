@@ -14,6 +14,10 @@ export const deHealth: HealthTexts = {
   since: (age) => `Aufgetreten: ${age}.`,
   todo: "Was Sie tun können",
   offline: (names) => `Nicht erreichbar: ${names}.`,
+  dso: {
+    offline: (name) => `${name} ist der DSO, der den Handel berechnet. Die anderen Haushalte wählen vor dem nächsten Handel einen neuen.`,
+    elected: (name) => `Ihre Gemeinschaft hat den bisherigen DSO ersetzt und ${name} gewählt, um den Handel zu berechnen.`,
+  },
   concerns: (names) => `Betroffen: ${names}.`,
   address: (address) => `Ihre neue Adresse lautet ${address}.`,
   others: "weitere",

@@ -13,7 +13,9 @@ const SWAP =
 const ADMIN = "Wenden Sie sich an die Verwaltung Ihrer Gemeinschaft.";
 const INSTALLER = "Wenden Sie sich an Ihren Installateur.";
 const REPORT = "Senden Sie Ihrem Installateur den Diagnosebericht aus den Einstellungen.";
-const ASK = "Bitten Sie die betroffenen Haushalte, Strom und Netzwerkkabel ihres Gateways zu prüfen.";
+const ASK = "Fragen Sie die betroffenen Haushalte, ob ihre Gateways eingeschaltet und verbunden sind.";
+const ASK_LATER =
+  "Wenn ein Haushalt offline bleibt, fragen Sie dort nach, ob das Gateway eingeschaltet und verbunden ist.";
 const WAIT =
   "Lassen Sie das Gateway eingeschaltet. Wenden Sie sich nur an Ihren Installateur, wenn das mehrere Stunden anhält.";
 const RESUME =
@@ -72,8 +74,8 @@ export const deProblems: ProblemTexts = {
   awaiting: { title: "Ihr Gateway wartet auf seine Nachbarn", means: "Es wurde aus einer Sicherung wiederhergestellt und rechnet erst wieder ab, wenn ein Nachbar ihm die späteren Abrechnungen gesendet hat.", action: "Bitten Sie Ihre Nachbarn, ihre Gateways einzuschalten. Hilft das nicht, fragen Sie Ihren Installateur." },
   rejoining: { title: "Ihr Gateway bestätigt noch keine Abrechnungen", means: "Das ist nach einer Wiederherstellung oder einem Update üblich und endet normalerweise von selbst. Ihre Zähler werden weiter ausgelesen.", action: WAIT },
   catchingUp: { title: "Ihr Gateway holt Abrechnungen nach", means: "Es lädt die verpassten Abrechnungen, daher können die angezeigten Werte unvollständig sein.", action: WAIT },
-  offline: { title: "Nicht alle Nachbarn sind online", means: "Ein Haushalt handelt nicht, solange er offline ist. Ihre eigene Energie wird weiter abgerechnet.", action: ASK },
-  noReserve: { title: "Ein weiterer Ausfall würde die Abrechnung stoppen", means: "Ihre Energie wird weiter abgerechnet, aber es sind nur noch gerade genug Gateways online. Ein Haushalt handelt nicht, solange er offline ist.", action: `${ASK} Lassen Sie Ihr eigenes Gateway eingeschaltet.` },
+  offline: { title: "Nicht alle Nachbarn sind online", means: "Ein Haushalt handelt nicht, solange er offline ist. Ihre eigene Energie wird weiter abgerechnet.", action: ASK_LATER },
+  noReserve: { title: "Ein weiterer Ausfall würde die Abrechnung stoppen", means: "Ihre Energie wird weiter abgerechnet, aber es sind nur noch gerade genug Gateways online. Ein Haushalt handelt nicht, solange er offline ist.", action: `Lassen Sie Ihr eigenes Gateway eingeschaltet. ${ASK_LATER}` },
   longAbsent: { title: "Ein Haushalt fehlt seit mindestens drei Wochen", means: "Er ist weiterhin Mitglied, und seine Energie wird erst abgerechnet, wenn er zurückkehrt.", action: "Wenn der Haushalt endgültig ausgezogen ist, bitten Sie die Verwaltung, den Auszug einzutragen. Das geht nur, solange genügend Gateways online sind." },
   outboxFilling: { title: "Der Platz für wartende Messwerte wird knapp", means: "Drei Viertel davon sind belegt. Sobald er voll ist, kann weitere Energie nicht mehr mit Ihren Nachbarn gehandelt werden und wird nachträglich zu ungünstigeren Preisen abgerechnet.", action: RESUME },
   outboxFull: { title: "Ihr Gateway hat keinen Platz mehr für wartende Messwerte", means: "Die bisherigen Messwerte sind gespeichert, und Ihre Zähler zählen weiter. Die Energie ab jetzt kann nicht mehr mit Ihren Nachbarn gehandelt werden und wird nachträglich zu ungünstigeren Preisen abgerechnet.", action: RESUME },

@@ -13,6 +13,10 @@ export const enHealth = {
   since: (age: string) => `This started ${age}.`,
   todo: "What to do",
   offline: (names: string) => `Offline: ${names}.`,
+  dso: {
+    offline: (name: string) => `${name} is the DSO, which computes the trades. The other homes will elect a new one when the next trades are due.`,
+    elected: (name: string) => `Your street has replaced its previous DSO, and has elected ${name} to compute the trades.`,
+  },
   concerns: (names: string) => `This concerns: ${names}.`,
   address: (address: string) => `Your new address is ${address}.`,
   others: "others",

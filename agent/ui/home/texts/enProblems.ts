@@ -10,7 +10,9 @@ const SWAP = "If the meter was replaced, register the new one. Otherwise contact
 const ADMIN = "Contact your street’s administrator.";
 const INSTALLER = "Contact your installer.";
 const REPORT = "Send your installer the support report from Settings.";
-const ASK = "Ask the homes that are offline to check their gateway’s power and network cable.";
+const ASK = "Ask the homes that are offline whether their gateways are switched on and connected.";
+const ASK_LATER =
+  "If a home stays offline, ask that household whether its gateway is switched on and connected.";
 const WAIT = "Leave the gateway on. Contact your installer only if this lasts for several hours.";
 const RESUME =
   "Contact your street’s administrator now. Enough gateways must be connected again, or the street must be recovered.";
@@ -66,8 +68,8 @@ export const enProblems: ProblemTexts = {
   awaiting: { title: "Your gateway is waiting for its neighbours", means: "It was restored from a backup, and settles nothing until a neighbour has sent it the later settlements.", action: "Ask your neighbours to switch their gateways on. If that does not help, ask your installer." },
   rejoining: { title: "Your gateway is not confirming settlements yet", means: "This is usual after a restore or an update, and normally ends by itself. Your meters are still read.", action: WAIT },
   catchingUp: { title: "Your gateway is catching up", means: "It is fetching the settlements that it has missed, so the figures here may be incomplete.", action: WAIT },
-  offline: { title: "Not all neighbours are online", means: "A home does not trade while it is offline. Your own energy is still settled.", action: ASK },
-  noReserve: { title: "One more offline home would stop your street", means: "Your energy is still settled, but only just enough gateways are online. A home does not trade while it is offline.", action: `${ASK} Leave your own gateway on.` },
+  offline: { title: "Not all neighbours are online", means: "A home does not trade while it is offline. Your own energy is still settled.", action: ASK_LATER },
+  noReserve: { title: "One more offline home would stop your street", means: "Your energy is still settled, but only just enough gateways are online. A home does not trade while it is offline.", action: `Leave your own gateway on. ${ASK_LATER}` },
   longAbsent: { title: "A home has been absent for three weeks or more", means: "It is still a member, and its energy is not settled until it returns.", action: "If that household has left for good, ask your street’s administrator to move it out. That is possible only while enough gateways are online." },
   outboxFilling: { title: "Your gateway is running out of room for waiting readings", means: "Three quarters of that room are used. Once it is full, further energy can no longer be traded with your neighbours, and is settled late at less favourable prices.", action: RESUME },
   outboxFull: { title: "Your gateway has no room for more waiting readings", means: "The earlier readings are saved, and your meters keep counting. The energy from now on can no longer be traded with your neighbours, and will be settled late at less favourable prices.", action: RESUME },

@@ -112,6 +112,20 @@ test("a known cause of an outage is shown in place of the missing quorum", () =>
   assert.equal(shown(["warning", "REACH_RELAY_NEEDED"]), [["bad", "relayNeeded", "settings/relay", ""]]);
 });
 
+test("an offline home's problem tells of the DSO's election, unless the street cannot elect", () => {
+  const means = (office: object, ...faults: Faults) => {
+    const home = { voters: { total: 4, connected: 3 }, displayNames: {}, ...office };
+    const [problem] = problemsWith(["warning", "PEER_OFFLINE", "oak-2"], ...faults);
+    return problemText(problem!, home, deHealth).means.replace(/[\u2068\u2069]/g, "");
+  };
+  const replaced = { dso: "oak-3", isDsoReplacement: true };
+
+  assert.match(means(replaced), "DSO ersetzt und oak-3 gewählt");
+  assert.match(means({ ...replaced, dso: "oak-2" }), /^oak-2 ist der DSO.* einen neuen/);
+  assert.not.match(means({ dso: "oak-3" }), "DSO");
+  assert.not.match(means({ dso: "oak-2" }, ["error", "PEERS_TOO_FEW"]), "DSO");
+});
+
 test("German names the homes and meters that a problem concerns", () => {
   const home = {
     voters: { total: 4, connected: 2 },
