@@ -6,7 +6,14 @@ import { changesView } from "./changes.ts";
 import type { ResponseFormat } from "./endpoint.ts";
 import { dsoView, evidenceView, transactionView } from "./governance.ts";
 import { gridView } from "./grid.ts";
-import { communityTradesView, linesView, proofView, streetView, sumsView } from "./household/accounts.ts";
+import {
+  communityTradesView,
+  linesView,
+  postingsView,
+  proofView,
+  streetView,
+  sumsView,
+} from "./household/accounts.ts";
 import { forecastView } from "./household/forecast.ts";
 import { dayPricesView, nowView } from "./household/now.ts";
 import { ratesView } from "./household/rates.ts";
@@ -55,6 +62,7 @@ const VIEWS = [
   streetView,
   sumsView,
   communityTradesView,
+  postingsView,
   surplusView,
   takenAnswerView,
   tariffView,

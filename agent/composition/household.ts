@@ -44,6 +44,8 @@ export function openHousehold(dataDirectory: string, configFile: string | null):
   return householdModules({
     nowMs: systemNowMs,
     totals: new TotalsFiles(dataDirectory),
+    bills: async (keys) =>
+      (await import("../web/bills/readOwnBills.ts")).readBillsInForce(dataDirectory, keys),
     agent: { ...agent, status },
     files: new OwnerFiles(dataDirectory, randomBytes),
     street: async () => {

@@ -29,6 +29,7 @@ const AUDIENCES: Readonly<Record<keyof typeof ROUTES, Audience>> = {
   prices: "site-guests",
   sums: "site-guests",
   communityTrades: "site-guests",
+  postings: "site-guests",
 
   street: "guests",
   lines: "guests",

@@ -1,6 +1,6 @@
 /** Assembles the dashboard's back end: live status, ledger queries and the owner's files. */
 import type { HouseholdApi } from "../api/household/endpoints.ts";
-import { LedgerQueries } from "../app/statements/ledgerQueries.ts";
+import { LedgerQueries, type LedgerQueriesModules } from "../app/statements/ledgerQueries.ts";
 import type { LedgerApi } from "../app/statements/ownLedger.ts";
 import type { OwnerFiles } from "../config/stored/ownerFiles.ts";
 import type { TotalsFiles } from "../history/totals/totalsFiles.ts";
@@ -21,6 +21,7 @@ export type HouseholdModules = Pick<HouseholdApi, "now" | "prices" | "forecast">
 };
 
 export type HouseholdDependencies = LiveStatusModules &
+  Pick<LedgerQueriesModules, "bills"> &
   Pick<HouseholdModules, "files" | "isInStreet"> & {
     readonly agent: LedgerApi;
     readonly totals: TotalsFiles;
@@ -41,6 +42,7 @@ export function householdModules(dependencies: HouseholdDependencies): Household
     rates: async () => ratesOf(await now(), await prices(), (await forecast()).hours),
     sums: (boundaries) => queries.sums(boundaries),
     communityTrades: (boundaries) => queries.communityTrades(boundaries),
+    postings: (boundaries) => queries.postings(boundaries),
     street: (period) => queries.street(period),
     lines: (period) => queries.lines(period),
     proof: (ref) => queries.proof(ref),

@@ -47,11 +47,25 @@ export const communityTradesView = z.object({
   amounts: z
     .array(microCoinsText)
     .describe(
-      "For each period, how much energy and fees changed the balance while the street was a registered or unregistered community. A time counts as 0 once the treasurer has taken it out of the ledger, or if its policies are pruned.",
+      "For each period, how much energy and fees changed the balance while the street was a registered or unregistered community. A time counts as 0 if the household has received a bill for it, once the treasurer has taken it out of the ledger, or if its policies are pruned.",
     ),
+  takenOut: z
+    .array(microCoinsText)
+    .describe("The same for the times that the treasurer has taken out of the ledger."),
   isComplete,
 });
 export type CommunityTradesView = InferReadonly<typeof communityTradesView>;
+
+export const postingsView = z.object({
+  schema: z.literal("edso.household-postings/1"),
+  amounts: z
+    .array(microCoinsText)
+    .describe(
+      "For each period, the part of `coins.payment` in its sums that is no payment, but brought the balance in line with the bills.",
+    ),
+  isComplete,
+});
+export type PostingsView = InferReadonly<typeof postingsView>;
 
 const isSilent = z.boolean().describe("True if the home had no reading in the whole period.");
 

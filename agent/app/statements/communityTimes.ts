@@ -1,42 +1,100 @@
 /**
- * Finds the times as a community whose trades are still in a household's balance.
+ * Finds the times as a community for which a household owes nothing, and whether their trades are still in its balance.
  *
  * @source docs/reference/accounts.md, "The ledger's balances"
  */
 
+import type { Bill } from "../../api/printed/bills.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { intervalIndex } from "../../core/units.ts";
+import { without } from "../accounts/bills/runParts.ts";
 import { isOffLedger } from "../accounts/books/reservedTexts.ts";
 import { adminTransactionsBetween } from "../ledger/adminTransactions.ts";
 import { type LedgerStates, stateBefore } from "../ledger/reader/states.ts";
 import { communityPeriods } from "../prices/sharingPeriods.ts";
 
-/** How far the ledger was searched, and the interval of the last posting that brought it in line with the bills. */
-export type PostingSearch = { upTo: LedgerState | null; postedAt: number };
+/** A posting that brought the household's balance in line with its bills. The amount is in micro-coins. */
+type Posting = { readonly interval: number; readonly amount: bigint };
+type BilledPeriod = Period & { readonly bill: Bill };
+
+/** How far the ledger was searched, and the postings that were found, oldest first. */
+export type PostingSearch = { upTo: LedgerState | null; readonly postings: Posting[] };
+
+export type Household = {
+  readonly keys: ReadonlySet<string>;
+  /** Reads the bills that the gateway has received and that are in force. */
+  bills(): Promise<readonly Bill[]>;
+};
+
+/** `takenOut` are the times whose trades a posting has removed from the balance, and `pending` are the others. */
+export type UnbilledTimes = Readonly<Record<"pending" | "takenOut", readonly Period[]>>;
 
 /**
- * Returns those times, oldest first. The treasurer's next posting after such a time takes its trades out of the ledger.
+ * Returns the times as a community, without those that the treasurer has billed despite the warning.
  *
  * @param search is advanced, so that the next call reads only newer blocks
  */
-export async function unpostedCommunityTimes(
+export async function unbilledCommunityTimes(
   ledger: LedgerStates,
-  keys: ReadonlySet<string>,
+  household: Household,
   search: PostingSearch,
-): Promise<readonly Period[]> {
-  const { base, head } = ledger;
+): Promise<UnbilledTimes> {
   const times = await communityPeriods(ledger);
   const [oldest] = times;
-  if (oldest === undefined) return [];
+  if (oldest === undefined) return { pending: [], takenOut: [] };
+  await searchPostings(ledger, household.keys, oldest.from, search);
 
+  const intervalAt = (atMs: number) => intervalIndex(Math.ceil(atMs / ledger.context.genesis.intervalMs));
+  const billed = (await household.bills()).map((bill) => ({
+    from: intervalAt(bill.figures.fromMs),
+    to: intervalAt(bill.figures.toMs),
+    bill,
+  }));
+  const charged = billed.filter(({ bill }) => bill.cancels === undefined);
+  const unbilled = times.flatMap((time) => without(time, charged));
+
+  const end = postedUntil(billed, search.postings);
+  return {
+    pending: unbilled.filter(({ to }) => to > end),
+    takenOut: unbilled.filter(({ to }) => to <= end),
+  };
+}
+
+async function searchPostings(
+  ledger: LedgerStates,
+  keys: Household["keys"],
+  from: number,
+  search: PostingSearch,
+): Promise<void> {
+  const { base, head } = ledger;
   const searched = search.upTo !== null && search.upTo.height >= base.height ? search.upTo : null;
-  const first = searched ?? (await stateBefore(ledger, oldest.to, base, head.height));
+  const first = searched ?? (await stateBefore(ledger, from, base, head.height));
+
   for (const { transaction, interval, refusal } of await adminTransactionsBetween(ledger, first, head)) {
     const { content } = transaction;
     const isOwn = refusal === null && content.kind === "payment" && keys.has(content.account);
-    if (isOwn && isOffLedger({ text: content.reason })) search.postedAt = interval;
+    if (isOwn && isOffLedger({ text: content.reason }))
+      search.postings.push({ interval, amount: content.amount });
   }
   search.upTo = head;
+}
 
-  return times.filter(({ to }) => to > search.postedAt);
+/**
+ * Returns the interval up to which the ledger agrees with the bills. A posting can belong to a bill from before a time
+ * as a community, so its date alone decides only on a gateway that has received no bills.
+ */
+function postedUntil(billed: readonly BilledPeriod[], postings: readonly Posting[]): number {
+  if (billed.length === 0) return postings.at(-1)?.interval ?? 0;
+  return Math.max(0, ...billed.filter((one) => isPosted(one, postings)).map(({ to }) => to));
+}
+
+/** Returns true if the postings since a bill's end have, at some point, made up its difference from the ledger. */
+function isPosted({ to, bill }: BilledPeriod, postings: readonly Posting[]): boolean {
+  let difference = BigInt(bill.offLedgerMicroCoins ?? 0);
+  for (const { amount } of postings.filter(({ interval }) => interval >= to)) {
+    if (difference === 0n) break;
+    difference += amount;
+  }
+  return difference === 0n;
 }

@@ -8,12 +8,14 @@ import type {
   CommunityTradesView,
   LinesView,
   PeriodSums,
+  PostingsView,
   ProofView,
   StreetView,
   SumsView,
 } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import type { ForecastView } from "../../api/household/forecast.ts";
+import type { Bill } from "../../api/printed/bills.ts";
 import { LruCache } from "../../base/lruCache.ts";
 import { Turns } from "../../base/turns.ts";
 import type { LineRef } from "../../core/ledger/reports/lineRef.ts";
@@ -21,12 +23,13 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { HouseholdSums } from "../../history/totals/householdTotals.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import { AppError } from "../failures/appError.ts";
-import { type PostingSearch, unpostedCommunityTimes } from "./communityTimes.ts";
+import type { PostingSearch } from "./communityTimes.ts";
 import { type LedgerApi, type LedgerHead, OwnLedger } from "./ownLedger.ts";
 import { ownLines, ownProof } from "./ownLines.ts";
 import { OwnTotals } from "./ownTotals.ts";
 import { advanceBalances, type Balances, forecastOf } from "./streetForecast.ts";
 import {
+  addPostings,
   addStreetTrades,
   advance,
   advanceSums,
@@ -47,6 +50,8 @@ const MAX_STREET_TRADES = 6;
 export type LedgerQueriesModules = {
   readonly agent: LedgerApi;
   readonly totals: TotalsFiles;
+  /** Reads the bills in force that the gateway has received under one of its household's keys. */
+  bills(keys: ReadonlySet<string>): Promise<readonly Bill[]>;
   /**
    * Returns the ledger's context and head.
    *
@@ -67,9 +72,10 @@ export class LedgerQueries {
   /** The chain id and household name that the cached sums belong to. */
   #of = "";
   #sums = new LruCache<string, Tally<HouseholdSums>>(MAX_SUMS);
+  #posted = new LruCache<string, Tally<bigint>>(MAX_SUMS);
   #streetTrades = new LruCache<string, Tally<StreetTrades>>(MAX_STREET_TRADES);
   #balances: Balances = { from: 0, wh: [] };
-  #postings: PostingSearch = { upTo: null, postedAt: 0 };
+  #postings: PostingSearch = { upTo: null, postings: [] };
 
   constructor(modules: LedgerQueriesModules) {
     this.#modules = modules;
@@ -91,25 +97,50 @@ export class LedgerQueries {
 
   communityTrades(boundaries: readonly number[]): Promise<CommunityTradesView> {
     return this.#inTurn(async (ledger, atMs) => {
-      const times = await unpostedCommunityTimes(await ledger.states(), ledger.keys, this.#postings);
+      // Only Money needs the billing code.
+      const { unbilledCommunityTimes } = await import("./communityTimes.ts");
+      const household = { keys: ledger.keys, bills: () => this.#modules.bills(ledger.keys) };
+      const times = await unbilledCommunityTimes(await ledger.states(), household, this.#postings);
+      const totals = new OwnTotals(this.#modules.totals, ledger);
+      const view = { pending: [] as string[], takenOut: [] as string[] };
+      let isComplete = true;
+
+      for (const kind of ["pending", "takenOut"] as const)
+        for (const period of periodsBetween(boundaries)) {
+          let amount = 0n;
+          for (const { from, to } of partsWithin(times[kind], period)) {
+            const tally = this.#tallyOf(from, to);
+            if (!(await advanceSums(ledger, totals, tally, { to, atMs }))) isComplete = false;
+            amount += tradedIn(tally.value);
+          }
+          view[kind].push(`${amount}`);
+        }
+
+      const { pending: amounts, takenOut } = view;
+      return { schema: "edso.household-community-trades/1", amounts, takenOut, isComplete };
+    });
+  }
+
+  postings(boundaries: readonly number[]): Promise<PostingsView> {
+    return this.#inTurn(async (ledger, atMs) => {
       const totals = new OwnTotals(this.#modules.totals, ledger);
       const amounts: string[] = [];
       let isComplete = true;
 
-      for (const [at, end] of boundaries.slice(1).entries()) {
-        const overlaps = times
-          .map(({ from, to }) => ({ from: Math.max(from, boundaries[at] ?? end), to: Math.min(to, end) }))
-          .filter(({ from, to }) => from < to);
-        let amount = 0n;
-        for (const { from, to } of overlaps) {
-          const tally = this.#tallyOf(from, to);
-          if (!(await advanceSums(ledger, totals, tally, { to, atMs }))) isComplete = false;
-          amount += tradedIn(tally.value);
+      for (const { from, to } of periodsBetween(boundaries)) {
+        const sums = this.#tallyOf(from, to);
+        if (!(await advanceSums(ledger, totals, sums, { to, atMs }))) isComplete = false;
+
+        // The totals count a posting as a payment, so only a period with payments needs its blocks.
+        const posted = this.#posted.get(`${from}-${to}`) ?? { upTo: from, value: 0n };
+        if (sums.value.coins.has("payment")) {
+          if (!(await advance(ledger, posted, { to, atMs }, addPostings))) isComplete = false;
+          this.#posted.set(`${from}-${to}`, posted);
         }
-        amounts.push(`${amount}`);
+        amounts.push(`${posted.value}`);
       }
 
-      return { schema: "edso.household-community-trades/1", amounts, isComplete };
+      return { schema: "edso.household-postings/1", amounts, isComplete };
     });
   }
 
@@ -175,8 +206,9 @@ export class LedgerQueries {
       this.#of = of;
       this.#streetTrades = new LruCache(MAX_STREET_TRADES);
       this.#sums = new LruCache(MAX_SUMS);
+      this.#posted = new LruCache(MAX_SUMS);
       this.#balances = { from: 0, wh: [] };
-      this.#postings = { upTo: null, postedAt: 0 };
+      this.#postings = { upTo: null, postings: [] };
     }
     await this.#ledger.follow(head);
     return this.#ledger;
@@ -187,4 +219,14 @@ export class LedgerQueries {
 function tradedIn({ coins }: HouseholdSums): bigint {
   const traded = [...coins].filter(([kind]) => kind !== "payment" && kind !== "issued");
   return traded.reduce((sum, [, amount]) => sum + amount, 0n);
+}
+
+function periodsBetween(boundaries: readonly number[]): readonly IntervalRange[] {
+  return boundaries.slice(1).map((to, at) => ({ from: boundaries[at] ?? to, to }));
+}
+
+function partsWithin(times: readonly IntervalRange[], period: IntervalRange): readonly IntervalRange[] {
+  return times
+    .map(({ from, to }) => ({ from: Math.max(from, period.from), to: Math.min(to, period.to) }))
+    .filter(({ from, to }) => from < to);
 }

@@ -1,8 +1,12 @@
 /** Adds up a period block by block. Settled data never changes, so a tally can resume where it stopped. */
 import type { StreetView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
+import { totalOf } from "../../base/totalOf.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
+import { filteredBlockLines } from "../../core/ledger/reports/filteredBlock.ts";
 import type { HouseholdSums } from "../../history/totals/householdTotals.ts";
+import { isOffLedger } from "../accounts/books/reservedTexts.ts";
+import { lineFigures } from "./lineFacts.ts";
 import type { Entry, OwnLedger } from "./ownLedger.ts";
 import type { OwnTotals } from "./ownTotals.ts";
 
@@ -61,6 +65,20 @@ export async function advanceSums(
     tally.value.addBlock(block, ledger.keys, { from, to: tally.upTo });
   }
   return tally.upTo >= end;
+}
+
+/** Adds the amounts with which a block brings the household's balance in line with its bills. */
+export function addPostings(
+  sum: bigint,
+  { filtered }: Entry,
+  period: IntervalRange,
+  ledger: OwnLedger,
+): bigint {
+  const postings = filteredBlockLines(filtered, ledger.keys, ledger.streetHistory)
+    .filter(({ kind, booked }) => kind === "payment" && period.from <= booked && booked < period.to)
+    .map(lineFigures)
+    .filter(({ reason }) => isOffLedger({ text: reason ?? "" }));
+  return sum + totalOf(postings, ({ change }) => BigInt(change));
 }
 
 /** Adds a block's trades between homes to `trades`. Pruned blocks add nothing. */

@@ -17,6 +17,15 @@ export function paidIn({ coins }: PeriodSums): number {
 }
 
 /**
+ * Removes the treasurer's postings from a period's payments. Nobody has paid them, and they belong to issued bills,
+ * so they then count towards the amount that was owed.
+ */
+export function withoutPostings(sums: PeriodSums, posted: string): PeriodSums {
+  const payment = `${BigInt(sums.coins.payment ?? 0) - BigInt(posted)}`;
+  return { ...sums, coins: { ...sums.coins, payment } };
+}
+
+/**
  * Returns the amounts that are due.
  *
  * @param since the sums from the end of the last month up to the block that has this balance

@@ -1,8 +1,13 @@
 /** Reads a household's bills for the web UI. This file is loaded when Money is first opened. */
 
-import { billView } from "../../api/printed/bills.ts";
+import { type Bill, billView } from "../../api/printed/bills.ts";
 import type { NamedFile } from "../../app/accounts/accounting.ts";
-import { type OwnBillsView, ownBillDocument, ownBillsView } from "../../app/accounts/delivery/ownBills.ts";
+import {
+  billsInForce,
+  type OwnBillsView,
+  ownBillDocument,
+  ownBillsView,
+} from "../../app/accounts/delivery/ownBills.ts";
 import type { PageModules } from "../pageModules.ts";
 
 export async function readOwnBills(modules: PageModules): Promise<OwnBillsView | null> {
@@ -16,7 +21,14 @@ export async function ownBillPdf(modules: PageModules, hash: string): Promise<Na
   return { name: `${bill.account}-bill-${bill.number}.pdf`, bytes: (await billPdf([bill])).bytes };
 }
 
+export function readBillsInForce(dataDirectory: string, keys: ReadonlySet<string>): readonly Bill[] {
+  return [...keys].flatMap((key) => billsInForce({ dataDirectory, isBill }, key));
+}
+
+function isBill(value: unknown): boolean {
+  return billView.safeParse(value).success;
+}
+
 async function placeOf({ dataDirectory, accounts }: PageModules) {
-  const isBill = (value: unknown) => billView.safeParse(value).success;
   return { dataDirectory, isBill, standing: await accounts.agent().treasurer() };
 }

@@ -9,6 +9,7 @@ import { LedgerQueries } from "../../../agent/app/statements/ledgerQueries.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
 import { TotalsFiles } from "../../../agent/history/totals/totalsFiles.ts";
+import { paidIn, withoutPostings } from "../../../agent/ui/home/dueAmounts.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
 import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
 import { type BilledStreet, HOUR_MS, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
@@ -101,7 +102,9 @@ test("the first bills after a community open without its charges, and the ledger
 
       const { figures, terms } = earlier[2]!;
       const listed = async () => /^ *0002 .*/m.exec(await ok("street households"))?.[0] ?? "";
-      const leftOut = async () => (await communityTrades(billed, directory, [0, hourAt(day(7))]))[0];
+      const whole = [0, hourAt(day(7))];
+      const dashboard = () => dashboardOf(billed, directory, earlier);
+      const leftOut = async () => (await dashboard().communityTrades(whole)).amounts[0];
       assert.match(await listed(), ` ${euros(figures.dueCents)}`);
       assert.is(await leftOut(), earlier[2]?.offLedgerMicroCoins);
 
@@ -110,6 +113,15 @@ test("the first bills after a community open without its charges, and the ledger
       assert.is(owed()[0], 0);
       assert.not.match(await listed(), /\d\.\d\d/);
       assert.is(await leftOut(), "0");
+      const withoutBills = await dashboardOf(billed, directory, []).communityTrades(whole);
+      assert.equal([withoutBills.amounts, withoutBills.takenOut], [["0"], [earlier[2]?.offLedgerMicroCoins]]);
+
+      // The household has paid its bill, and not the posting that came with the payment.
+      const days = [hourAt(day(5)), hourAt(day(6)), hourAt(day(7))];
+      const { amounts } = await dashboard().postings(days);
+      const { periods } = await dashboard().sums(days);
+      const paid = periods.map((sums, at) => paidIn(withoutPostings(sums, amounts[at]!)));
+      assert.equal(paid, [0, figures.dueCents * 10_000]);
     },
     { ...PLAN, until: day(6) },
   ));
@@ -136,11 +148,9 @@ test("balances leave out a time as a community until it has bills, and a joint d
 
         const edges = [0, hourAt(day(2)), hourAt(day(4)), hourAt(day(5))];
         assert.ok(charged("0002", unregistered) > 10_000n);
-        assert.equal(await communityTrades(billed, directory, edges), [
-          "0",
-          `${-charged("0002", unregistered)}`,
-          "0",
-        ]);
+        const leftOut = async (bills: readonly Bill[]) =>
+          (await dashboardOf(billed, directory, bills).communityTrades(edges)).amounts;
+        assert.equal(await leftOut([]), ["0", `${-charged("0002", unregistered)}`, "0"]);
 
         await withWebUi(billed.street, { api, directory }, async ({ manager }) => {
           const assertOwed = async (unbillable: unknown, ...runs: (readonly Bill[])[]) => {
@@ -150,8 +160,9 @@ test("balances leave out a time as a community until it has bills, and a joint d
               assert.is(dueCents, Math.round(Number(charged(account, ...runs)) / 10_000) + 0, account);
           };
           await assertOwed([{ from: day(2), to: day(4) }], early, joint);
-          await billsOf(2, 4, "--out", out, "--yes");
+          const issued = await billsOf(2, 4, "--out", out, "--yes");
           await assertOwed(undefined, early, unregistered, joint);
+          assert.equal(await leftOut(issued), ["0", "0", "0"], "the household owes what was billed");
         });
 
         // A buyer saves the difference to the supplier's price of 0.32 on each kWh from a neighbour.
@@ -163,6 +174,24 @@ test("balances leave out a time as a community until it has bills, and a joint d
         assert.ok([...early, ...unregistered].every(({ savedCents }) => savedCents === undefined));
       },
     ),
+  ));
+
+test("the posting of an earlier bill's adjustment does not make a later time as a community due", () =>
+  withTreasurer(
+    async ({ ok, bills, pay, billed, directory }) => {
+      await ok(`books adjust 2 --charge 5 --text Repair --yes`);
+      const issued = await bills(`2 --from ${day(1)} --to ${day(2)}`);
+      const dashboard = () => dashboardOf(billed, directory, issued);
+      const whole = [0, hourAt(day(7))];
+      const { amounts } = await dashboard().communityTrades(whole);
+      assert.ok(BigInt(amounts[0]!) < 0n);
+
+      const { figures, terms } = issued[0]!;
+      await pay(dated(day(5), entryOf(euros(figures.dueCents), transactionOf(terms?.reference ?? ""))));
+      assert.equal((await dashboard().postings(whole)).amounts, ["-5000000"]);
+      assert.equal((await dashboard().communityTrades(whole)).amounts, amounts);
+    },
+    { ...PLAN, transactions: answered([2, "unregistered"], [4, "joint"]) },
   ));
 
 /** Returns the transactions with which each answer starts at the beginning of its day. */
@@ -212,19 +241,29 @@ test("a bill warns of late energy from the time as a community", () =>
     { ...PLAN, until: day(3), transactions: answered([2, "registered"], [6, "joint"]) },
   ));
 
-/** Returns what the dashboard of account 2 leaves out of its balance. */
-async function communityTrades({ street }: BilledStreet, directory: string, edges: readonly number[]) {
+/** Returns the queries of account 2's dashboard, whose gateway has received its own ones of these bills. */
+function dashboardOf({ street }: BilledStreet, directory: string, issued: readonly Bill[]) {
   const agent = agentClient(join(directory, "agent.sock"));
-  const { ledger } = await agent.status();
-  const standing = async () => ({
-    context: street.context,
-    head: { name: "dep2", ...ledger, blockHash: ledger.head },
-  });
-  const queries = new LedgerQueries({ agent, totals: new TotalsFiles(directory), standing });
-  for (;;) {
-    const { amounts, isComplete } = await queries.communityTrades(edges);
-    if (isComplete) return amounts;
-  }
+  const standing = async () => {
+    const { ledger } = await agent.status();
+    return { context: street.context, head: { name: "dep2", ...ledger, blockHash: ledger.head } };
+  };
+  const bills = async () => issued.filter(({ account }) => account === "0002");
+  const queries = new LedgerQueries({ agent, totals: new TotalsFiles(directory), standing, bills });
+
+  const completed =
+    <View extends { readonly isComplete: boolean }>(ask: (edges: readonly number[]) => Promise<View>) =>
+    async (edges: readonly number[]) => {
+      for (;;) {
+        const view = await ask(edges);
+        if (view.isComplete) return view;
+      }
+    };
+  return {
+    communityTrades: completed((edges) => queries.communityTrades(edges)),
+    postings: completed((edges) => queries.postings(edges)),
+    sums: completed((edges) => queries.sums(edges)),
+  };
 }
 
 /** Adds up a bill's own lines. A line for an earlier bill fails the test. */

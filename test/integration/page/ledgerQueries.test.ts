@@ -177,7 +177,12 @@ function withBooks(act: (world: World) => Promise<void>): Promise<void> {
       await updateTotals({ ...source, nextInterval: first + INTERVALS, pace: async () => {} });
     };
     const open = (agent = {}) =>
-      new LedgerQueries({ agent: { ...history, block, frames, ...agent }, totals, standing });
+      new LedgerQueries({
+        agent: { ...history, block, frames, ...agent },
+        totals,
+        standing,
+        bills: async () => [],
+      });
     const [, ...rows] = (await readFile(join(data, "expected.csv"), "latin1")).trim().split(/\r?\n/);
     await act({
       open,

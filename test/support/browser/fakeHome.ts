@@ -68,7 +68,7 @@ export async function withFakeHome(browser: Chromium, home: FakeHome): Promise<T
       serve: (real) => {
         const api = networkApi({
           version: "",
-          household: { ...real, ...home.figures, forecast, communityTrades },
+          household: { ...real, ...home.figures, forecast, communityTrades, postings },
           socketPath: () => directory,
         });
         // The fake agent has no socket to which this call could be forwarded.
@@ -102,7 +102,11 @@ async function setPassword(tab: Tab, code: string | null): Promise<void> {
 /** The fake agent has no states, and its street has never changed its answer about sharing. */
 async function communityTrades(edges: readonly number[]): ReturnType<HouseholdApi["communityTrades"]> {
   const amounts = edges.slice(1).map(() => "0");
-  return { schema: "edso.household-community-trades/1", amounts, isComplete: true };
+  return { schema: "edso.household-community-trades/1", amounts, takenOut: amounts, isComplete: true };
+}
+
+async function postings(edges: readonly number[]): ReturnType<HouseholdApi["postings"]> {
+  return { schema: "edso.household-postings/1", amounts: edges.slice(1).map(() => "0"), isComplete: true };
 }
 
 /** Runs the product's forecast on made-up homes, whose days begin at midnight of Vienna's summer time. */

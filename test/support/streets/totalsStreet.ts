@@ -135,6 +135,7 @@ export class TotalsGateway {
     return new LedgerQueries({
       agent: { ...history, block, frames: async () => null },
       totals: this.files,
+      bills: async () => [],
       standing: async () => {
         const { head, nextInterval } = this.source();
         const seen = { ...head, name: this.#name, lastInterval: nextInterval - 1, ...earlier() };

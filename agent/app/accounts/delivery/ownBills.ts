@@ -68,6 +68,8 @@ export type OwnBillsPlace = {
   isBill(value: unknown): boolean;
 };
 
+type BillFiles = Omit<OwnBillsPlace, "standing">;
+
 /** Returns null unless this gateway has received a list under its present key. */
 export function ownBillsView(place: OwnBillsPlace, nowMs: number): OwnBillsView | null {
   const { dataDirectory } = place;
@@ -119,6 +121,14 @@ export function ownBillDocument(place: OwnBillsPlace, hash: string): BillDocumen
   return { ...documentOf(bill), terms: null, isPaymentWithheld: true };
 }
 
+/** Returns the bills that were received under a key, without those that were corrected or withdrawn. */
+export function billsInForce(files: BillFiles, self: string): readonly Bill[] {
+  const listed = readReceivedList(files.dataDirectory, self)?.list.bills ?? [];
+  return listed
+    .filter(({ state }) => state !== "corrected" && state !== "withdrawn")
+    .flatMap(({ hash }) => readOwnBill(files, hash) ?? []);
+}
+
 function newestListed<One extends ListedBill>(bills: readonly One[]): One | undefined {
   return newestBill(bills.filter(({ state }) => state !== "withdrawn"));
 }
@@ -128,7 +138,7 @@ function isFromConfirmed(received: ReceivedList, { standing }: OwnBillsPlace): b
 }
 
 /** Returns the bill as it was written, because its hash depends on the order of its fields. */
-function readOwnBill({ dataDirectory, isBill }: OwnBillsPlace, hash: Hash): Bill | null {
+function readOwnBill({ dataDirectory, isBill }: BillFiles, hash: Hash): Bill | null {
   try {
     const bill: Bill = JSON.parse(readOwnBillText(dataDirectory, hash) ?? "null");
     // The schema does not check the time zone and the currency.

@@ -1,12 +1,12 @@
 /** The part of the Money screen that shows what the household owes for past months, and what it has paid. */
 
 import type { VNode } from "preact";
-import type { SumsView } from "../../../api/household/accounts.ts";
+import type { PostingsView, SumsView } from "../../../api/household/accounts.ts";
 import { amount, dateText, minorUnit } from "../../shared/format.ts";
 import { type Column, Table } from "../../shared/table.tsx";
 import { beginOf, boundariesOf, intervalFrom } from "../calendar.ts";
 import { type Fact, Facts, Section } from "../components.tsx";
-import { type DueAmounts, dueAmounts, paidIn } from "../dueAmounts.ts";
+import { type DueAmounts, dueAmounts, paidIn, withoutPostings } from "../dueAmounts.ts";
 import { laterTexts } from "../laterTexts.ts";
 import type { LiveProps } from "../live.ts";
 import { shortDay } from "../messages.ts";
@@ -41,8 +41,14 @@ function RecentMonths({
 }: LiveProps & Asked & { readonly notDue: number }): VNode | null {
   const { street, todayMs } = live;
   const edges = [...asked.days.map((ms) => intervalFrom(street, ms)), asked.end];
-  const { value } = useLedger<SumsView & Asked>(live, `sums?edges=${edges}`, "amount due", asked);
-  if (value === null) return null;
+  const sums = useLedger<SumsView & Asked>(live, `sums?edges=${edges}`, "amount due", asked).value;
+  const posted = useLedger<PostingsView & Asked>(live, `postings?edges=${edges}`, "postings", asked).value;
+  if (sums === null || posted === null) return null;
+
+  // The two answers can be of different blocks for a moment, so they are matched by day.
+  const postedOn = (at: number) => posted.amounts[posted.days.indexOf(sums.days[at] ?? 0)] ?? "0";
+  const value = { ...sums, periods: sums.periods.map((one, at) => withoutPostings(one, postedOn(at))) };
+
   const monthMs = beginOf("month", todayMs);
   const since = value.periods.filter((_, at) => (value.days[at] ?? 0) >= monthMs);
   // The balance at the end of last month can be derived only if this gateway has every block since then.

@@ -56,6 +56,9 @@ function OwedBalance({ live, isLead, balance, creditLimit }: Props & Account): V
   const [beforeMonth = 0, inMonth = 0] = value.amounts.map(Number);
   const notDue = beforeMonth + inMonth;
   const owed = Number(balance) - notDue;
+
+  // The amount due is derived by undoing this month's trades, including those that a posting has already undone.
+  const [, takenOutInMonth = 0] = value.takenOut.map(Number);
   return (
     <>
       <Section title={texts.balance}>
@@ -67,7 +70,7 @@ function OwedBalance({ live, isLead, balance, creditLimit }: Props & Account): V
           <p class="quiet">{t.money.limit(amount(-Number(creditLimit) - notDue))}</p>
         )}
       </Section>
-      <AmountDue live={live} notDue={beforeMonth} />
+      <AmountDue live={live} notDue={beforeMonth - takenOutInMonth} />
     </>
   );
 }

@@ -39,7 +39,7 @@ export const deMoney: typeof enMoney = {
   balance: "Aktueller Kontostand",
   balances: {
     registered: { title: "Geschätzter Kontostand", text: "Er summiert Ihren Handel mit den Nachbarn, ohne Ihre Zahlungen. Was Sie schulden, steht auf Ihren Rechnungen." },
-    unregistered: { title: "Kontostand, falls registriert", text: "Er summiert Ihren Handel mit den Nachbarn. Für die Zeit ohne Registrierung wird nichts fällig. Was aus früherer Zeit offen ist, steht auf Ihren Rechnungen." },
+    unregistered: { title: "Kontostand, falls registriert", text: "Er summiert Ihren Handel mit den Nachbarn. Für die Zeit ohne Registrierung wird nichts fällig, außer eine Rechnung führt sie auf. Was aus früherer Zeit offen ist, steht auf Ihren Rechnungen." },
   },
   owed: "Das ist Ihr Guthaben. Es enthält auch den Strom, für den es noch keine Rechnung gibt.",
   owing: "Diesen Betrag schulden Sie. Er enthält auch den Strom, für den es noch keine Rechnung gibt.",

@@ -38,7 +38,7 @@ export const enMoney = {
   balance: "Current balance",
   balances: {
     registered: { title: "Estimated balance", text: "It adds up your trades with neighbours, without your payments. Your bills state what you owe." },
-    unregistered: { title: "Balance if registered", text: "It adds up your trades with neighbours. Nothing is due for the time in which your street is not registered. What you owe or are owed for an earlier time is on your bills." },
+    unregistered: { title: "Balance if registered", text: "It adds up your trades with neighbours. Nothing is due for the time in which your street is not registered, unless a bill lists it. What you owe or are owed for an earlier time is on your bills." },
   },
   owed: "This is your credit. It includes the energy that has no bill yet.",
   owing: "You owe this amount. It includes the energy that has no bill yet.",

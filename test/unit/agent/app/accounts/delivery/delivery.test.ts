@@ -4,7 +4,11 @@ import * as assert from "uvu/assert";
 import { billHash, billJson } from "../../../../../../agent/app/accounts/bills/billFiles.ts";
 import { documentOf } from "../../../../../../agent/app/accounts/bills/documentOf.ts";
 import { billStoresOf } from "../../../../../../agent/app/accounts/delivery/billStores.ts";
-import { ownBillDocument, ownBillsView } from "../../../../../../agent/app/accounts/delivery/ownBills.ts";
+import {
+  billsInForce,
+  ownBillDocument,
+  ownBillsView,
+} from "../../../../../../agent/app/accounts/delivery/ownBills.ts";
 import { undeliveredBills } from "../../../../../../agent/app/accounts/delivery/undelivered.ts";
 import { paymentCodeOf } from "../../../../../../agent/app/accounts/document/paymentCode.ts";
 import { encode } from "../../../../../../agent/core/codec.ts";
@@ -55,6 +59,7 @@ const withReceived = (entries, use, list = {}) =>
     });
     return use({
       view: (standing, day = "2027-02-16") => ownBillsView(place(standing), Date.parse(day)),
+      inForce: (self) => billsInForce(place(), self).map(({ number }) => number),
       document: (bill, standing) => ownBillDocument(place(standing), billHash(bill)),
     });
   });
@@ -64,6 +69,16 @@ test("a household sees nothing without bills, or if its list was fetched with an
   await withReceived([], ({ view, document }) => assert.equal([view(), document(bill)], [null, null]));
   await withReceived([[bill]], ({ view, document }) =>
     assert.equal([view({ self: TREASURER }), document(bill, { self: TREASURER })], [null, null]),
+  );
+});
+
+test("a corrected or withdrawn bill is not in force, and neither is a predecessor's", () => {
+  const entries = ["settled", "corrected", "withdrawn", "open"].map((state, at) => [
+    billOf(at + 1, 9),
+    state,
+  ]);
+  return withReceived(entries, ({ inForce }) =>
+    assert.equal([inForce(SELF), inForce(TREASURER)], [[1, 4], []]),
   );
 });
 
