@@ -8,6 +8,7 @@ import { GOSSIP_VECTORS } from "./vectors/gossip.ts";
 import { JOINING_VECTORS } from "./vectors/joining.ts";
 import { LEDGER_VECTORS } from "./vectors/ledger.ts";
 import { NAME_VECTORS } from "./vectors/names.ts";
+import { RECOVERY_VECTORS } from "./vectors/recovery.ts";
 import { REQUEST_VECTORS } from "./vectors/requests.ts";
 import { SIGNED_VECTORS } from "./vectors/signed.ts";
 import { TRANSACTION_VECTORS } from "./vectors/transactions.ts";
@@ -18,6 +19,7 @@ export const VECTORS: Samples<Vector> = {
   ...GOSSIP_VECTORS,
   ...REQUEST_VECTORS,
   ...JOINING_VECTORS,
+  ...RECOVERY_VECTORS,
   ...FILE_VECTORS,
   ...SIGNED_VECTORS,
   ...NAME_VECTORS,

@@ -1,13 +1,17 @@
 /** Vectors of pairing and invitation messages. */
 
+import { ed25519 } from "@noble/curves/ed25519.js";
 import { encodeRefusal, readRefusal } from "../../../../agent/app/founding/wire.ts";
 import { encode } from "../../../../agent/core/codec.ts";
 import {
+  AUTOMATIC_ROUTE,
   invitationKeys,
   inviterMark,
   readInvitation,
   showInvitation,
+  visitSecret,
 } from "../../../../agent/core/membership/invitationCode.ts";
+import { listenerSecretOf, pairSecretOf } from "../../../../agent/core/membership/meetingSecrets.ts";
 import {
   beginRun,
   encodeAnswer,
@@ -30,6 +34,7 @@ import {
   encodeJoinAnswer,
   encodeJoinRequest,
   type JoinAnswer,
+  PASS_REQUEST,
   readJoinAnswer,
   readJoinRequest,
 } from "../../../../agent/core/wire/joinRequest.ts";
@@ -70,7 +75,11 @@ export const JOINING_VECTORS = {
   ),
   ...vectorsOf(
     "invitation code",
-    { plain: INVITATION },
+    {
+      plain: INVITATION,
+      "without an address": { ...INVITATION, routes: [AUTOMATIC_ROUTE] },
+      "with both kinds of route": { ...INVITATION, routes: ["/ip4/198.51.100.3/tcp/4004", AUTOMATIC_ROUTE] },
+    },
     {
       encode: (invitation) => new TextEncoder().encode(showInvitation(invitation)),
       decode: (encoded) => accepted(readInvitation(new TextDecoder().decode(encoded))),
@@ -79,6 +88,21 @@ export const JOINING_VECTORS = {
         inviterMark: hex(inviterMark(PASS.inviter)),
       }),
     },
+  ),
+  ...vectorsOf(
+    "visit request",
+    { "for the own pass": PASS_REQUEST },
+    { encode: (bytes) => bytes, decode: null },
+  ),
+  ...vectorsOf<(secret: Uint8Array) => Uint8Array>(
+    "meeting secret",
+    {
+      "of a listener": (shared) => listenerSecretOf(shared, PASS.inviter),
+      "of a pair": (seed) =>
+        pairSecretOf(seed, ed25519.getPublicKey(bytesFrom(0x15, 32))) ?? new Uint8Array(),
+      "of an invitation": visitSecret,
+    },
+    { encode: (derive) => derive(bytesFrom(0x14, 32)), decode: null },
   ),
   ...vectorsOf(
     "pairing",
