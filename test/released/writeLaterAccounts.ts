@@ -1,7 +1,7 @@
 /**
  * `npx tsx test/released/writeLaterAccounts.ts VERSION PROGRAM KIND` lets a built release keep the accounts of a
  * `community`, a `site` or a `street` through corrections, returns and other later events. The kind `history` is a
- * community that undoes its changes. The script stores the accounts with the release's answers.
+ * community that undoes its changes, and `years` one that closes a year. The script stores the accounts with the release's answers.
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -11,6 +11,7 @@ import { writeCommunity } from "./laterAccounts/community.ts";
 import { writeHistory } from "./laterAccounts/history.ts";
 import { writeSite } from "./laterAccounts/site.ts";
 import { writeStreet } from "./laterAccounts/street.ts";
+import { writeYears } from "./laterAccounts/years.ts";
 import { pack } from "./recordedFiles.ts";
 
 const WRITERS = new Map([
@@ -18,12 +19,13 @@ const WRITERS = new Map([
   ["history", writeHistory],
   ["site", writeSite],
   ["street", writeStreet],
+  ["years", writeYears],
 ]);
 
 const [version, program, kind = ""] = process.argv.slice(2);
 const write = WRITERS.get(kind);
 if (version === undefined || program === undefined || write === undefined)
-  throw new Error("usage: writeLaterAccounts.ts VERSION PROGRAM community|history|site|street");
+  throw new Error("usage: writeLaterAccounts.ts VERSION PROGRAM community|history|site|street|years");
 await withTemporaryDirectory(async (parent) => {
   const directory = join(parent, kind);
   await mkdir(directory);

@@ -30,6 +30,9 @@ test("give the same answers for rare bills and after pruning", () =>
 test("give the same answers for a community that has undone its changes", () =>
   withUnpacked("0.4.0/later-history.tar.br", (directory) => assertSameAnswers(join(directory, "history"))));
 
+test("give the same answers for a community that has closed a year and erased a member", () =>
+  withUnpacked("0.5.0/later-years.tar.br", (directory) => assertSameAnswers(join(directory, "years"))));
+
 test("include each rare kind of bill, and bills whose blocks are pruned", () =>
   withUnpacked(RARE_ARCHIVE, async (directory) => {
     const lines = ["fed-in", "carbon", "reward"];

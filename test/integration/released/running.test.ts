@@ -21,7 +21,9 @@ running.before(async () => {
 });
 
 running("has a list of each release", () =>
-  assert.ok(["a8c1630", "b4f8edfa", "c8f0e240", "0.3.0", "0.4.0"].every((release) => lists.has(release))),
+  assert.ok(
+    ["a8c1630", "b4f8edfa", "c8f0e240", "0.3.0", "0.4.0", "0.5.0"].every((release) => lists.has(release)),
+  ),
 );
 
 for (const [release, list] of lists)

@@ -24,7 +24,7 @@ type Region = {
 };
 
 /** Each release whose data `writeAccounts.ts` and `writeRegion.ts` have recorded, with the folder of its street. */
-const RELEASES = { "0.3.0": "version6", "0.4.0": "0.4.0" };
+const RELEASES = { "0.3.0": "version6", "0.4.0": "0.4.0", "0.5.0": "0.5.0" };
 
 for (const [release, streetFolder] of Object.entries(RELEASES)) {
   const archive = `${release}/accounts.tar.br`;
@@ -83,8 +83,8 @@ function answersAsBefore(data: string, { at, answers }: Accounts): Promise<void>
     for (const [line, answer] of Object.entries(answers)) {
       const today = JSON.parse(await command(`${line} --json`));
 
-      // The recorded street has 200 typed payments that no statement has, which these releases did not report.
-      if (line === "books review")
+      // The recorded street has 200 typed payments that no statement has, which releases up to 0.4.0 did not report.
+      if (line === "books review" && !JSON.stringify(answer).includes("bank-difference"))
         today.findings = today.findings.filter(({ kind }: { kind: string }) => kind !== "bank-difference");
 
       assert.equal(notHeld(answer, today), [], line);

@@ -1,12 +1,14 @@
-/** The archives of release 0.4.0 hold the files and fields that it added, and today's code reads those that no answer shows. */
+/** The archives of releases 0.4.0 and 0.5.0 hold the files and fields that they added, and today's code reads those that no answer shows. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readContents } from "../../../agent/app/backup/contents.ts";
+import { decodeChecks } from "../../../agent/services/metering/storedCounterChecks.ts";
 import { decodeRecords } from "../../../agent/services/metering/storedMeterRecords.ts";
 import { notHeld } from "../../released/heldAnswer.ts";
 import { recorded, withUnpacked } from "../../released/recordedFiles.ts";
+import { readSmallFiles, SMALL_FILES } from "../../released/smallFiles.ts";
 import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
 
 const STREET = "0.4.0/street.tar.gz";
@@ -55,9 +57,21 @@ const EXPECTED: readonly (readonly [archive: string, data: string, Record<string
       "accounts/former-bill.yaml": [],
     },
   ],
+  [
+    "0.5.0/later-years.tar.br",
+    "years/data",
+    {
+      "accounts/history/": ["kind=year-closed", "kind=year-opened", "kind=erasure", "assigned"],
+      "accounts/bills/": ["series", "first=2027-001", "undatedRates", "openingBalance"],
+      "accounts/bank-rows/": ["source=cash", "source=list", "splitOf", "isAssigned=true", "isOther=true"],
+      "accounts/adjustments.json": ["isAdditional=true"],
+      "accounts/closed-years.json": ["year=2026"],
+      "accounts/closed-years/": ["postings"],
+    },
+  ],
 ];
 
-const test = suite("the archives of release 0.4.0");
+const test = suite("the archives of releases 0.4.0 and 0.5.0");
 
 test.before(buildProgram);
 
@@ -78,6 +92,20 @@ test("have records of a gateway's meters that can still be read", () =>
     const records = decodeRecords(readFileSync(join(directory, "street/dep1/meter-records.json")));
     assert.equal(
       records?.meters.map(({ serial }) => serial),
+      ["36257100", "36257101"],
+    );
+  }));
+
+test("have a gateway's small files that can still be read", () =>
+  withUnpacked("0.5.0/small-files.tar.br", async (data) =>
+    assert.equal(await readSmallFiles(data), SMALL_FILES),
+  ));
+
+test("have the balances of a gateway's counters that can still be read", () =>
+  withUnpacked("0.5.0/street.tar.gz", async (directory) => {
+    const checks = decodeChecks(readFileSync(join(directory, "street/dep1/counter-checks.json")));
+    assert.equal(
+      checks?.balances.map(({ serial }) => serial),
       ["36257100", "36257101"],
     );
   }));

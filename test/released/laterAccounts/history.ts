@@ -9,10 +9,10 @@ import { unixMs } from "../../../agent/core/units.ts";
 import { ANNA_IN, ANNA_OUT, BEN_IN } from "../../support/accounts/communityWorld.ts";
 import { clockFrom, withCommands } from "../commandsOn.ts";
 import { type Answers, answersOf, HISTORY_QUESTION } from "./answers.ts";
+import { importStatement } from "./camtStatement.ts";
 import { importTotal, listMembers } from "./community.ts";
 import * as steps from "./steps.ts";
 
-const IBAN = "DE89370400440532013000";
 const SETTINGS = `issuer: Oak Road Community
 currency: EUR
 buyerPrice: 0.14
@@ -33,9 +33,6 @@ const MEMBERS = `account;name;address;metering point;tariff;opening balance;iban
 `;
 const NEWCOMER = `account;name;metering point;opening balance\n4;Dana Example;;12.00\n`;
 const LAST_DAY = "2026-07-06";
-
-/** A row of a bank statement. Its amount is positive for money that came in. */
-type Row = { readonly cents: number; readonly text: string; readonly order?: string };
 
 /** Writes the data directory `data`, and returns the answers for it. */
 export async function writeHistory(program: string, directory: string): Promise<Record<string, Answers>> {
@@ -145,32 +142,4 @@ async function changeBillingDetails({ data, today }: steps.Accounts): Promise<vo
   const community = await openCommunity(data, () => unixMs(Date.parse(`${today}T10:01Z`)));
   const { commit } = await planDetails(await communityAccounting(community), { footer: "Another footer" });
   await commit();
-}
-
-/** Imports a CAMT statement of the day. */
-async function importStatement(
-  { data, command, today }: steps.Accounts,
-  openingCents: number,
-  rows: readonly Row[],
-): Promise<void> {
-  const amount = (cents: number) =>
-    `<Amt Ccy="EUR">${Math.abs(cents / 100).toFixed(2)}</Amt><CdtDbtInd>${cents < 0 ? "DBIT" : "CRDT"}</CdtDbtInd>`;
-  const date = `<Dt>${today}</Dt>`;
-  const balance = (code: string, cents: number) =>
-    `<Bal><Tp><CdOrPrtry><Cd>${code}</Cd></CdOrPrtry></Tp>${amount(cents)}<Dt>${date}</Dt></Bal>`;
-  const entries = rows.map(({ cents, text, order = "NOTPROVIDED" }) => {
-    const details = `<Refs><EndToEndId>${order}</EndToEndId></Refs><RmtInf><Ustrd>${text}</Ustrd></RmtInf>`;
-    return `<Ntry>${amount(cents)}<Sts>BOOK</Sts><BookgDt>${date}</BookgDt><NtryDtls><TxDtls>${details}</TxDtls></NtryDtls></Ntry>`;
-  });
-  const closingCents = rows.reduce((sum, { cents }) => sum + cents, openingCents);
-  await writeFile(
-    join(data, "../bank.xml"),
-    `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.053.001.02"><BkToCstmrStmt><Stmt>
-<Acct><Id><IBAN>${IBAN}</IBAN></Id><Ccy>EUR</Ccy></Acct>
-${balance("OPBD", openingCents)}${balance("CLBD", closingCents)}
-${entries.join("\n")}
-</Stmt></BkToCstmrStmt></Document>
-`,
-  );
-  await command("pay DATA/../bank.xml --yes");
 }
