@@ -22,6 +22,7 @@ else {
   declareUpdates(gateway);
   declareFaults(gateway);
   declareLastingObstacles(gateway);
+  declareReachedTurns(gateway);
 }
 test.run();
 
@@ -124,11 +125,11 @@ function declareLastingObstacles(gateway: SystemWorld): void {
     await gateway.sh(`rm /srv/packages/extra_*; echo 'Suite: a' >/srv/packages/Release
       echo 'deb [trusted=yes] copy:/srv/closed ./' >/etc/apt/sources.list.d/closed.list`);
     await gateway.publish("board", "2");
-    // apt still has the last list of the closed source, which offers a newer version.
+    // apt still has the last list of the closed source, which offers three newer versions.
     await gateway.sh(`cd /srv/packages
       printf 'SHA256:\\n %s %s Packages\\n' "$(sha256sum <Packages | cut -c 1-64)" "$(stat -c %s Packages)" >>Release
-      printf 'Package: extra\\nVersion: 1:2\\nArchitecture: all\\nFilename: ./extra.deb\\nSize: 9\\nSHA256: %064d\\n' 0 \\
-        >/var/lib/apt/lists/_srv_closed_._Packages`);
+      printf 'Package: extra\\nVersion: 1:%s\\nArchitecture: all\\nFilename: ./extra.deb\\nSize: 9\\nSHA256: %064d\\n\\n' \\
+        2 2 3 3 4 4 >/var/lib/apt/lists/_srv_closed_._Packages`);
 
     assert.equal(await gateway.night(), ["restart", "failure"], gateway.output);
     assert.equal([await gateway.versionOf("board"), await gateway.versionOf("extra")], ["2", "1"]);
@@ -175,5 +176,27 @@ function declareLastingObstacles(gateway: SystemWorld): void {
     await gateway.passDays(7);
     assert.is(await gateway.run(), "restart", gateway.output);
     assert.not.ok(world.system.has(PROBLEM));
+  });
+}
+
+function declareReachedTurns(gateway: SystemWorld): void {
+  const { world } = gateway;
+
+  test("a gateway that reaches its turn by day keeps it, although it is switched off in each evening's wait", async () => {
+    await gateway.boot();
+    await gateway.publish("board", "5");
+    await gateway.sh(
+      `rm -rf /var/lib/edso-update/absences.json ${HOME}/*; seq -f '2020-01-%02g' 5 >${HOME}/missed`,
+    );
+    assert.is(await gateway.run(), "done");
+    assert.match(gateway.output, /this gateway's turn.*postponed/s);
+
+    await world.put("/root/on-sleep", "rm /root/on-sleep; kill -KILL 0");
+    assert.is(await gateway.run(), "power cut");
+
+    await gateway.passDays(7);
+    assert.is(await gateway.run(), "restart", gateway.output);
+    assert.match(gateway.output, "this gateway's turn");
+    assert.not.match(gateway.output, "Waiting until", "it still does not wait for the night");
   });
 }
