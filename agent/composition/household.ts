@@ -45,7 +45,7 @@ export function openHousehold(dataDirectory: string, configFile: string | null):
     nowMs: systemNowMs,
     totals: new TotalsFiles(dataDirectory),
     bills: async (keys) =>
-      (await import("../web/bills/readOwnBills.ts")).readBillsInForce(dataDirectory, keys),
+      (await import("../web/bills/readOwnBills.ts")).readListedBills(dataDirectory, keys),
     agent: { ...agent, status },
     files: new OwnerFiles(dataDirectory, randomBytes),
     street: async () => {

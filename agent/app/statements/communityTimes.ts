@@ -7,7 +7,7 @@
 import type { Bill } from "../../api/printed/bills.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
-import { intervalIndex } from "../../core/units.ts";
+import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
 import { without } from "../accounts/bills/runParts.ts";
 import { isOffLedger } from "../accounts/books/reservedTexts.ts";
 import { adminTransactionsBetween } from "../ledger/adminTransactions.ts";
@@ -16,14 +16,14 @@ import { communityPeriods } from "../prices/sharingPeriods.ts";
 
 /** A posting that brought the household's balance in line with its bills. The amount is in micro-coins. */
 type Posting = { readonly interval: number; readonly amount: bigint };
-type BilledPeriod = Period & { readonly bill: Bill };
+type BilledPeriod = Period & { readonly bill: Bill; readonly isReplaced: boolean };
 
 /** How far the ledger was searched, and the postings that were found, oldest first. */
 export type PostingSearch = { upTo: LedgerState | null; readonly postings: Posting[] };
 
 export type Household = {
   readonly keys: ReadonlySet<string>;
-  /** Reads the bills that the gateway has received and that are in force. */
+  /** Reads the bills that the gateway has received, including those that a correction has replaced. */
   bills(): Promise<readonly Bill[]>;
 };
 
@@ -46,19 +46,20 @@ export async function unbilledCommunityTimes(
   await searchPostings(ledger, household.keys, oldest.from, search);
 
   const intervalAt = (atMs: number) => intervalIndex(Math.ceil(atMs / ledger.context.genesis.intervalMs));
-  const billed = (await household.bills()).map((bill) => ({
+  const bills = await household.bills();
+  const billed = bills.map((bill) => ({
     from: intervalAt(bill.figures.fromMs),
     to: intervalAt(bill.figures.toMs),
     bill,
+    isReplaced: bills.some(({ corrects }) => corrects === bill.number),
   }));
-  const charged = billed.filter(({ bill }) => bill.cancels === undefined);
+  const charged = billed.filter(({ bill, isReplaced }) => !isReplaced && bill.cancels === undefined);
   const unbilled = times.flatMap((time) => without(time, charged));
 
-  const end = postedUntil(billed, search.postings);
-  return {
-    pending: unbilled.filter(({ to }) => to > end),
-    takenOut: unbilled.filter(({ to }) => to <= end),
-  };
+  // A cancelled bill can end within such a time, and its posting then takes out only the first part.
+  const posted = { from: oldest.from, to: postedUntil(times, billed, search.postings) };
+  const pending = unbilled.flatMap((time) => without(time, [posted]));
+  return { pending, takenOut: unbilled.flatMap((time) => without(time, pending)) };
 }
 
 async function searchPostings(
@@ -84,9 +85,20 @@ async function searchPostings(
  * Returns the interval up to which the ledger agrees with the bills. A posting can belong to a bill from before a time
  * as a community, so its date alone decides only on a gateway that has received no bills.
  */
-function postedUntil(billed: readonly BilledPeriod[], postings: readonly Posting[]): number {
-  if (billed.length === 0) return postings.at(-1)?.interval ?? 0;
-  return Math.max(0, ...billed.filter((one) => isPosted(one, postings)).map(({ to }) => to));
+function postedUntil(
+  times: readonly Period[],
+  billed: readonly BilledPeriod[],
+  postings: readonly Posting[],
+): IntervalIndex {
+  // A correction does not undo the posting of the bill that it replaces.
+  const counted = billed.filter(
+    ({ bill, isReplaced }) => !isReplaced || bill.offLedgerMicroCoins !== undefined,
+  );
+  const posted =
+    billed.length === 0
+      ? times.filter(({ to }) => to <= (postings.at(-1)?.interval ?? 0))
+      : counted.filter((one) => isPosted(one, postings));
+  return intervalIndex(Math.max(0, ...posted.map(({ to }) => to)));
 }
 
 /** Returns true if the postings since a bill's end have, at some point, made up its difference from the ledger. */

@@ -50,7 +50,7 @@ const MAX_STREET_TRADES = 6;
 export type LedgerQueriesModules = {
   readonly agent: LedgerApi;
   readonly totals: TotalsFiles;
-  /** Reads the bills in force that the gateway has received under one of its household's keys. */
+  /** Reads the bills that the gateway has received under one of its household's keys. */
   bills(keys: ReadonlySet<string>): Promise<readonly Bill[]>;
   /**
    * Returns the ledger's context and head.

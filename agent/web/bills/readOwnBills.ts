@@ -3,7 +3,7 @@
 import { type Bill, billView } from "../../api/printed/bills.ts";
 import type { NamedFile } from "../../app/accounts/accounting.ts";
 import {
-  billsInForce,
+  listedBills,
   type OwnBillsView,
   ownBillDocument,
   ownBillsView,
@@ -21,8 +21,8 @@ export async function ownBillPdf(modules: PageModules, hash: string): Promise<Na
   return { name: `${bill.account}-bill-${bill.number}.pdf`, bytes: (await billPdf([bill])).bytes };
 }
 
-export function readBillsInForce(dataDirectory: string, keys: ReadonlySet<string>): readonly Bill[] {
-  return [...keys].flatMap((key) => billsInForce({ dataDirectory, isBill }, key));
+export function readListedBills(dataDirectory: string, keys: ReadonlySet<string>): readonly Bill[] {
+  return [...keys].flatMap((key) => listedBills({ dataDirectory, isBill }, key));
 }
 
 function isBill(value: unknown): boolean {

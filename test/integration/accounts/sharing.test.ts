@@ -180,7 +180,9 @@ test("the posting of an earlier bill's adjustment does not make a later time as 
   withTreasurer(
     async ({ ok, bills, pay, billed, directory }) => {
       await ok(`books adjust 2 --charge 5 --text Repair --yes`);
-      const issued = await bills(`2 --from ${day(1)} --to ${day(2)}`);
+      // A neighbour's posting is in the same block, and must not count.
+      await ok(`books adjust 4 --charge 7 --text Repair --yes`);
+      const issued = await bills(`2 4 --from ${day(1)} --to ${day(2)}`);
       const dashboard = () => dashboardOf(billed, directory, issued);
       const whole = [0, hourAt(day(7))];
       const { amounts } = await dashboard().communityTrades(whole);
@@ -190,6 +192,41 @@ test("the posting of an earlier bill's adjustment does not make a later time as 
       await pay(dated(day(5), entryOf(euros(figures.dueCents), transactionOf(terms?.reference ?? ""))));
       assert.equal((await dashboard().postings(whole)).amounts, ["-5000000"]);
       assert.equal((await dashboard().communityTrades(whole)).amounts, amounts);
+    },
+    { ...PLAN, transactions: answered([2, "unregistered"], [4, "joint"]) },
+  ));
+
+test("a time as a community is left out only once, also when bills are cancelled after a posting", () =>
+  withTreasurer(
+    async ({ ok, bills, pay, billed, directory }) => {
+      const received: Bill[] = [];
+      const issue = async (from: number) => {
+        received.push(...(await bills(`2 --from ${day(from)} --to ${day(from + 1)}`)));
+      };
+      const cancel = async (from: number) => {
+        await ok(`books undo bill-${received.at(-1)?.number} --yes`);
+        await issue(from);
+      };
+      const post = (amount: string) =>
+        pay(dated(day(5), entryOf(amount, transactionOf(received[0]?.terms?.reference ?? ""))));
+      const days = [2, 3, 4].map((number) => hourAt(day(number)));
+      const isLeftOut = async () =>
+        (await dashboardOf(billed, directory, received).communityTrades(days)).amounts
+          .map(Number)
+          .map(Boolean);
+
+      // The treasurer bills the first of two unregistered days by mistake.
+      await issue(1);
+      await issue(2);
+      await cancel(2);
+      assert.equal(await isLeftOut(), [true, true]);
+      await post("1.00");
+      assert.equal(await isLeftOut(), [false, true], "the posting has taken out the cancelled day");
+
+      await issue(4);
+      await post("2.00");
+      await cancel(4);
+      assert.equal(await isLeftOut(), [false, false], "the replaced bill's posting is still on the ledger");
     },
     { ...PLAN, transactions: answered([2, "unregistered"], [4, "joint"]) },
   ));

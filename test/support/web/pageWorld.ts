@@ -17,7 +17,7 @@ import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import type { ShortCode } from "../../../agent/core/membership/shortCode.ts";
 import { TotalsFiles } from "../../../agent/history/totals/totalsFiles.ts";
 import type { Logger } from "../../../agent/ports/logger.ts";
-import { readBillsInForce } from "../../../agent/web/bills/readOwnBills.ts";
+import { readListedBills } from "../../../agent/web/bills/readOwnBills.ts";
 import {
   type HouseholdDependencies,
   type HouseholdModules,
@@ -110,7 +110,7 @@ export function householdIn(
   return householdModules({
     nowMs: Date.now,
     totals: new TotalsFiles(directory),
-    bills: async (keys) => readBillsInForce(directory, keys),
+    bills: async (keys) => readListedBills(directory, keys),
     agent: agentClient(socket),
     files: new OwnerFiles(directory, randomBytes),
     street: () => Promise.reject(new Error("no genesis")),

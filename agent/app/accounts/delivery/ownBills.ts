@@ -121,11 +121,11 @@ export function ownBillDocument(place: OwnBillsPlace, hash: string): BillDocumen
   return { ...documentOf(bill), terms: null, isPaymentWithheld: true };
 }
 
-/** Returns the bills that were received under a key, without those that were corrected or withdrawn. */
-export function billsInForce(files: BillFiles, self: string): readonly Bill[] {
+/** Returns the bills that were received under a key, without those that the treasurer no longer lists. */
+export function listedBills(files: BillFiles, self: string): readonly Bill[] {
   const listed = readReceivedList(files.dataDirectory, self)?.list.bills ?? [];
   return listed
-    .filter(({ state }) => state !== "corrected" && state !== "withdrawn")
+    .filter(({ state }) => state !== "withdrawn")
     .flatMap(({ hash }) => readOwnBill(files, hash) ?? []);
 }
 

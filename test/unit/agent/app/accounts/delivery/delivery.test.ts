@@ -5,7 +5,7 @@ import { billHash, billJson } from "../../../../../../agent/app/accounts/bills/b
 import { documentOf } from "../../../../../../agent/app/accounts/bills/documentOf.ts";
 import { billStoresOf } from "../../../../../../agent/app/accounts/delivery/billStores.ts";
 import {
-  billsInForce,
+  listedBills,
   ownBillDocument,
   ownBillsView,
 } from "../../../../../../agent/app/accounts/delivery/ownBills.ts";
@@ -59,7 +59,7 @@ const withReceived = (entries, use, list = {}) =>
     });
     return use({
       view: (standing, day = "2027-02-16") => ownBillsView(place(standing), Date.parse(day)),
-      inForce: (self) => billsInForce(place(), self).map(({ number }) => number),
+      listed: (self) => listedBills(place(), self).map(({ number }) => number),
       document: (bill, standing) => ownBillDocument(place(standing), billHash(bill)),
     });
   });
@@ -72,13 +72,13 @@ test("a household sees nothing without bills, or if its list was fetched with an
   );
 });
 
-test("a corrected or withdrawn bill is not in force, and neither is a predecessor's", () => {
+test("a withdrawn bill is not listed, and neither is a predecessor's", () => {
   const entries = ["settled", "corrected", "withdrawn", "open"].map((state, at) => [
     billOf(at + 1, 9),
     state,
   ]);
-  return withReceived(entries, ({ inForce }) =>
-    assert.equal([inForce(SELF), inForce(TREASURER)], [[1, 4], []]),
+  return withReceived(entries, ({ listed }) =>
+    assert.equal([listed(SELF), listed(TREASURER)], [[1, 2, 4], []]),
   );
 });
 
