@@ -121,11 +121,12 @@ test("the treasurer and the deputy both report that one of them lacks blocks, un
   assert.equal(afterwards, []);
 });
 
-test("the deputy does not report blocks that the treasurer lacks too", async () => {
-  const lackingWhenTreasurerBeginsAt = async (lowest: number) => {
+test("the deputy does not report blocks once it has heard that the treasurer lacks them too", async () => {
+  const lackingWhenTreasurerBeginsAt = async (lowest: number | null) => {
     const clock = new FakeClock();
     const peers = syncPeers(clock, Math.random);
-    peers.claim(ledger.next.roster.byId.get(idOf("dep1"))!.peerId, ledger.state.height, height(lowest));
+    const { peerId } = ledger.next.roster.byId.get(idOf("dep1"))!;
+    if (lowest !== null) peers.claim(peerId, ledger.state.height, height(lowest));
     const keeper = new LedgerKeeper({
       context,
       clock,
@@ -142,6 +143,7 @@ test("the deputy does not report blocks that the treasurer lacks too", async () 
 
   assert.is(await lackingWhenTreasurerBeginsAt(256), idOf("dep2"));
   assert.is(await lackingWhenTreasurerBeginsAt(512), null);
+  assert.is(await lackingWhenTreasurerBeginsAt(null), idOf("dep2"));
 });
 
 test("the deputy is a founder that votes, and another voter only if there is none", () => {
