@@ -41,7 +41,7 @@ export const GROUPS: readonly Group[] = [
     name: "long simulations",
     tier: "full",
     needs: "nothing",
-    files: /^unit\/rigs\/sim\/(seeds|sharedWork|sizes|suspension)\.test/,
+    files: /^unit\/(rigs\/sim\/(seeds|sharedWork|sizes|suspension)|deploy\/update\/turns\.property)\.test/,
   },
   {
     name: "computing",

@@ -1,0 +1,4 @@
+/** The data of the releases between the oldest and the newest recorded one give the same answers. */
+import { testStoredData } from "./storedData.ts";
+
+testStoredData("0.4.0");
