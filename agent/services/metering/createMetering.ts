@@ -1,7 +1,7 @@
 /** Creates the metering service of a running gateway from its ledger and its outbox. */
 
 import { decode } from "../../core/codec.ts";
-import { beginBlock, type LedgerContext } from "../../core/ledger/state/context.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import {
   MAX_TRANSACTION_BYTES,
   type SwapStatement,
@@ -15,7 +15,7 @@ import type { BaselineOf } from "./baselines.ts";
 import type { LostReadings } from "./lostReadings.ts";
 import { MeteringService } from "./metering.ts";
 import type { MeteringModules, MeteringOptions } from "./meteringModules.ts";
-import { counterFacts } from "./ownCounters.ts";
+import { counterFacts, stateWithRegisters } from "./ownCounters.ts";
 import { outboxOf } from "./ownReadings.ts";
 import { signableIntervals } from "./signableIntervals.ts";
 
@@ -38,11 +38,7 @@ export function createMetering(modules: OwnMeteringModules, enrolled: RosterMemb
     generationBehind: modules.meters[meterIndex]?.generationBehind,
   }));
 
-  // A new key starts metering before its first block, but inherits its registers only at the beginning of
-  // that block.
-  const state = () =>
-    ledger.state.members.has(enrolled.id) ? ledger.state : beginBlock(context, ledger.state).state;
-
+  const state = () => stateWithRegisters(context, ledger.state, enrolled);
   const options: MeteringOptions = {
     connectionRatingW: enrolled.connectionRatingW,
     genesis: context.genesis,

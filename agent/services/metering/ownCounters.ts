@@ -1,5 +1,6 @@
 /** Tracks this gateway's meter counters from one boundary to the next, and logs implausible values. */
 
+import { beginBlock, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { NEW_MEMBER } from "../../core/ledger/state/memberState.ts";
 import { policyInForce } from "../../core/ledger/state/policyInForce.ts";
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
@@ -178,6 +179,20 @@ export class OwnCounters {
     const shownWh = counter.doubt.registers.join("/");
     this.#logger.warn("meter.doubted", { place, statedWh, shownWh });
   }
+}
+
+/**
+ * Returns the state from which a member recalls its counters. A new key starts metering before its first block, but
+ * inherits its registers only at the beginning of that block.
+ *
+ * @param head the state after the head
+ */
+export function stateWithRegisters(
+  context: LedgerContext,
+  head: LedgerState,
+  { id }: RosterMember,
+): LedgerState {
+  return head.members.has(id) ? head : beginBlock(context, head).state;
 }
 
 /**

@@ -26,7 +26,12 @@ import { type IntervalIndex, intervalIndex, type UnixMs, unixMs, wh } from "../.
 import { MAX_FORGOTTEN } from "../../../agent/services/ledger/forgottenReadings.ts";
 import type { Releases } from "../../../agent/services/ledger/releases.ts";
 import type { LostReadings } from "../../../agent/services/metering/lostReadings.ts";
-import { catchUpTerms, counterFacts, OwnCounters } from "../../../agent/services/metering/ownCounters.ts";
+import {
+  catchUpTerms,
+  counterFacts,
+  OwnCounters,
+  stateWithRegisters,
+} from "../../../agent/services/metering/ownCounters.ts";
 import { type IsSignable, signableIntervals } from "../../../agent/services/metering/signableIntervals.ts";
 import { settleableReadings } from "../../../agent/services/pools/pendingReadings.ts";
 import type { ReadingPool } from "../../../agent/services/pools/readingPool.ts";
@@ -86,7 +91,7 @@ export class SimMetering {
     };
     const facts = counterFacts(
       context.genesis,
-      () => ledger.state,
+      () => stateWithRegisters(context, ledger.state, enrolled),
       enrolled,
       () => this.#pending,
     );

@@ -9,6 +9,7 @@ for (const [mode, seed, shows] of [
   ["votes", 700000374, "a forwarded message does not circulate for ever"],
   ["votes", 700000397, "a new member has the time to fetch the chain"],
   ["liveness", 700000435, "a twin may receive the other twin's vote"],
+  ["liveness", 55450080, "a new key compares its first sample with the registers that it inherits"],
 ] as const)
   test(shows, () => assert.equal(runSeed(specOf({ mode, members: null, byzantine: null }, seed)).faults, []));
 
