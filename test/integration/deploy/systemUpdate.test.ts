@@ -122,22 +122,23 @@ function declareLastingObstacles(gateway: SystemWorld): void {
 
   test("a source that has closed is reported, and the updates of the others are installed", async () => {
     await gateway.install("extra", "1");
-    await gateway.sh(`rm /srv/packages/extra_*; echo 'Suite: a' >/srv/packages/Release
+    await gateway.sh("dpkg --add-architecture armhf");
+    await gateway.install("foreign", "1", { tree: "sed -i '/^Architecture/s/all/armhf/' DEBIAN/control" });
+    await gateway.sh(`rm /srv/packages/extra_* /srv/packages/foreign_*; echo 'Suite: a' >/srv/packages/Release
       echo 'deb [trusted=yes] copy:/srv/closed ./' >/etc/apt/sources.list.d/closed.list`);
     await gateway.publish("board", "2");
-    // apt still has the last list of the closed source, which offers three newer versions.
+    // apt still has the last list of the closed source, with three newer versions of one package and one of another.
     await gateway.sh(`cd /srv/packages
       printf 'SHA256:\\n %s %s Packages\\n' "$(sha256sum <Packages | cut -c 1-64)" "$(stat -c %s Packages)" >>Release
-      printf 'Package: extra\\nVersion: 1:%s\\nArchitecture: all\\nFilename: ./extra.deb\\nSize: 9\\nSHA256: %064d\\n\\n' \\
-        2 2 3 3 4 4 >/var/lib/apt/lists/_srv_closed_._Packages`);
+      printf 'Package: %s\\nVersion: 1:%s\\nArchitecture: %s\\nFilename: ./extra.deb\\nSize: 9\\nSHA256: %064d\\n\\n' \\
+        extra 2 all 2 extra 3 all 3 extra 4 all 4 foreign 2 armhf 5 >/var/lib/apt/lists/_srv_closed_._Packages`);
 
     assert.equal(await gateway.night(), ["restart", "failure"], gateway.output);
     assert.equal([await gateway.versionOf("board"), await gateway.versionOf("extra")], ["2", "1"]);
     assert.match(await world.read(PROBLEM), /Some updates.*srv\/closed\/.*extra\.deb/);
 
-    await gateway.sh(
-      "rm /etc/apt/sources.list.d/closed.list /srv/packages/Release /var/lib/apt/lists/*Release",
-    );
+    await gateway.sh(`dpkg --purge foreign:armhf; dpkg --remove-architecture armhf
+      rm /etc/apt/sources.list.d/closed.list /srv/packages/Release /var/lib/apt/lists/*Release`);
     assert.is(await gateway.run(), "done", gateway.output);
     assert.not.ok(world.system.has(PROBLEM));
   });
