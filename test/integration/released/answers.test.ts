@@ -1,9 +1,10 @@
-/** Today's commands and routes answer with every field and status that those of each release answered with. */
+/** Today's commands and routes answer with every field and status that the previous release answered with. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { frozenLists, partOf } from "../../released/frozenLists.ts";
+import { unannouncedBreaks } from "../../released/announcedBreaks.ts";
+import { frozenList, partOf } from "../../released/frozenLists.ts";
 import { observed } from "../../released/observed.ts";
-import { broken, type Surface } from "../../released/surface.ts";
+import type { Surface } from "../../released/surface.ts";
 
 const answers = suite("the released answers");
 let today: Surface = {};
@@ -11,7 +12,8 @@ answers.before(async () => {
   today = await observed();
 });
 
-for (const [release, list] of frozenLists("surface.json"))
-  answers(`of ${release} are given today`, () => assert.equal(broken(partOf(list, "observed"), today), []));
+answers("are given today, except for what the changelog announces", () =>
+  assert.equal(unannouncedBreaks(partOf(frozenList("surface.json"), "observed"), today), []),
+);
 
 answers.run();

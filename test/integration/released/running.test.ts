@@ -1,16 +1,16 @@
 /**
- * Today's gateway still offers everything that a running gateway of each release offered to commands, programs and
- * neighbours.
+ * Today's gateway still offers everything that a running gateway of the previous release offered to commands,
+ * programs and neighbours.
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { frozenLists } from "../../released/frozenLists.ts";
+import { unannouncedBreaks } from "../../released/announcedBreaks.ts";
+import { frozenList } from "../../released/frozenLists.ts";
 import { literalPhrases } from "../../released/literalPhrases.ts";
 import { offeredRunning } from "../../released/offeredRunning.ts";
-import { broken, type Surface } from "../../released/surface.ts";
+import type { Surface } from "../../released/surface.ts";
 import { buildProgram, PROGRAM } from "../../support/processes/demoProcess.ts";
 
-const lists = frozenLists("running.json");
 const logLines: string[] = [];
 
 const running = suite("a running gateway");
@@ -20,16 +20,9 @@ running.before(async () => {
   today = await offeredRunning(PROGRAM, (line) => logLines.push(line));
 });
 
-running("has a list of each release", () =>
-  assert.ok(
-    ["a8c1630", "b4f8edfa", "c8f0e240", "0.3.0", "0.4.0", "0.5.0"].every((release) => lists.has(release)),
-  ),
+running("offers what one of the previous release did, except for what the changelog announces", () =>
+  assert.equal(unannouncedBreaks(frozenList("running.json"), today, { mayVary: true }), []),
 );
-
-for (const [release, list] of lists)
-  running(`offers what one of ${release} did`, () =>
-    assert.equal(broken(list, today, { mayVary: true }), []),
-  );
 
 running("logs only events that are found in the sources", () => {
   const logged = new Set(logLines.map((line) => /"event":"([^"]*)"/.exec(line)?.[1] ?? line));

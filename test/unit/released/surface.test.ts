@@ -1,17 +1,18 @@
-/** Today's product declares everything that each release declared, and each kind of break is found. */
+/** Today's product declares what the previous release declared or announces the break, and each kind of break is found. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import * as z from "zod";
+import { unannouncedBreaks } from "../../released/announcedBreaks.ts";
 import { declared } from "../../released/declared.ts";
 import { fieldPhrases } from "../../released/fieldPhrases.ts";
-import { frozenLists, partOf } from "../../released/frozenLists.ts";
+import { frozenList, PREVIOUS_RELEASE, partOf } from "../../released/frozenLists.ts";
 import { logEventsIn } from "../../released/literalPhrases.ts";
 import { outputPhrases } from "../../released/outputPhrases.ts";
 import { inputSchema } from "../../released/rejectingSchema.ts";
 import { settingPhrases } from "../../released/settingPhrases.ts";
 import { broken, type Surface } from "../../released/surface.ts";
 
-const lists = frozenLists("surface.json");
+const changelogWith = (row: string) => `## Unreleased\n\n### Breaking changes\n\n${row}\n`;
 const output = (shape: z.ZodRawShape) => outputPhrases(inputSchema(z.object(shape)), "x");
 const input = (shape: z.ZodRawShape) => settingPhrases(inputSchema(z.object(shape)), "x");
 
@@ -21,14 +22,31 @@ surface.before(async () => {
   today = await declared();
 });
 
-surface("has a list of each release", () =>
-  assert.ok(
-    ["a8c1630", "b4f8edfa", "c8f0e240", "0.3.0", "0.4.0", "0.5.0"].every((release) => lists.has(release)),
-  ),
+surface("of the previous release is offered today, except for what the changelog announces", () =>
+  assert.equal(unannouncedBreaks(partOf(frozenList("surface.json"), "declared"), today), []),
 );
 
-for (const [release, list] of lists)
-  surface(`of ${release} is offered today`, () => assert.equal(broken(partOf(list, "declared"), today), []));
+surface("may lose a command with its flags only through a complete row since the previous release", () => {
+  const before = { "command edso a": "", "flag --b of edso a": "", "command edso a-c": "" };
+  const left = (changelog: string) => unannouncedBreaks(before, {}, undefined, changelog);
+  const row = "| `edso a` is gone. | The help is shorter. | Use `edso a-c`. |";
+
+  assert.equal(left(changelogWith(row)), ["command edso a-c is gone"]);
+  assert.is(left(changelogWith("| `edso a` is gone. | The help is shorter. |  |")).length, 3);
+  assert.is(left(`## Unreleased\n\n### Added\n\n${row}\n`).length, 3);
+  assert.is(left(`\n## ${PREVIOUS_RELEASE} – 2027-01-05\n\n### Breaking changes\n\n${row}\n`).length, 3);
+});
+
+surface("may lose a name that is still in use elsewhere only from the owner that the row names", () => {
+  const kept = { "command edso a": "", "command edso b": "", "flag --x of edso c": "" };
+  const before = { ...kept, "flag --x of edso a": "", "flag --y of edso a": "", "flag --x of edso b": "" };
+  const changelog = changelogWith("| `edso a` has no `--x`. | It did nothing. | Leave it out. |");
+
+  assert.equal(unannouncedBreaks(before, kept, undefined, changelog), [
+    "flag --y of edso a is gone",
+    "flag --x of edso b is gone",
+  ]);
+});
 
 surface("is broken by a flag that is taken out", () => {
   const without = Object.entries(today).filter(([phrase]) => !phrase.endsWith(" --seed of edso demo"));
