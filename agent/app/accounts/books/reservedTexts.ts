@@ -1,15 +1,15 @@
 /**
  * A ledger has no field that marks a reversal or a posting outside the bills, so edso marks each with a text. This file
- * alone reads those texts, and keeps people from entering them.
+ * recognises those texts, and keeps people from entering them.
  *
  * @source docs/reference/accounts.md, "Reserved texts"
  */
 
+import { OFF_LEDGER_TEXT, postedUntilMs } from "../../../core/ledger/reports/offLedgerText.ts";
 import { msg } from "../../../input/message.ts";
 import type { Parsed } from "../../../input/valueParsers.ts";
 
-/** The text of a posting that brings the ledger in line with the bills. It is no payment, so no bill lists it. */
-export const OFF_LEDGER_TEXT = "Billed outside the ledger";
+export { OFF_LEDGER_TEXT };
 
 /** The text of a movement that takes back one that was recorded by mistake. It may follow a day. */
 export const REVERSAL_TEXT = "entry reversed";
@@ -18,8 +18,8 @@ const LEADING_DAY = /^\d{4}-\d\d-\d\d, /;
 
 type Described = { readonly text?: string | undefined };
 
-export function isOffLedger({ text }: Described): boolean {
-  return text === OFF_LEDGER_TEXT;
+export function isOffLedger({ text = "" }: Described): boolean {
+  return text === OFF_LEDGER_TEXT || postedUntilMs(text) !== null;
 }
 
 export function isReversal({ text }: Described): boolean {
