@@ -15,6 +15,7 @@ export const SECTIONS = {
   adjustment: "a",
   charge: "p",
   transaction: "x",
+  difference: "d",
 } as const;
 export type Section = (typeof SECTIONS)[keyof typeof SECTIONS];
 
@@ -24,13 +25,13 @@ export type LineRef = {
   readonly section: Section;
   readonly interval: IntervalIndex;
   /**
-   * The position in the section, counted from 0. Trades, residuals and adjustments are counted within their
-   * interval. For a charge, this is the account number.
+   * The position in the section, counted from 0. Trades, residuals, adjustments and differences are counted
+   * within their interval. For a charge, this is the account number.
    */
   readonly place: number;
 };
 
-const FORM = /^(\d{1,15})-(\d{1,15})-([pctragx])(\d{1,6})$/;
+const FORM = /^(\d{1,15})-(\d{1,15})-([pctragxd])(\d{1,6})$/;
 
 /** Formats a reference, for example as `12-359083579-t0`. */
 export function formatLineRef({ height: at, section, interval, place }: LineRef): string {

@@ -99,6 +99,9 @@ export type StatementLine = {
   readonly payment?: Pick<Payment, "reason" | "booksBack"> & { readonly sequence: number };
 };
 
+/** The part of an interval that its market decides. */
+export type TradedPart = Pick<SettledInterval, "interval" | "outcome" | "settlement" | "grid">;
+
 const NOTHING = microCoins(0n);
 const NO_ENERGY = wh(0n);
 
@@ -124,8 +127,7 @@ export function statementLines(
       return correctionLines(ref, header.from, correction, keys);
     }),
     ...body.intervals.flatMap((settled) => [
-      ...tradeLines(header.height, settled, keys),
-      ...residualLines(header.height, settled, keys, supplierFuel),
+      ...marketLines(header.height, settled, keys, supplierFuel),
       ...adjustmentLines(header.height, settled, keys),
       ...rewardLines(header.height, settled, keys),
       ...chargeLines(header.height, settled, keys),
@@ -142,6 +144,16 @@ export function statementLines(
         }));
     }),
   ];
+}
+
+/** Returns the lines for the trades and the residuals of one interval. */
+export function marketLines(
+  height: Height,
+  traded: TradedPart,
+  keys: ReadonlySet<MemberId>,
+  supplierFuel: (policyVersion: number) => Fuel | null,
+): readonly StatementLine[] {
+  return [...tradeLines(height, traded, keys), ...residualLines(height, traded, keys, supplierFuel)];
 }
 
 function correctionLines(
@@ -192,7 +204,8 @@ function seenBy(side: MemberId, { member }: Correction, line: StatementLine): St
   };
 }
 
-function correctionLine(ref: LineRef, booked: IntervalIndex, correction: Correction): StatementLine {
+/** Returns the line of a correction for its member. */
+export function correctionLine(ref: LineRef, booked: IntervalIndex, correction: Correction): StatementLine {
   const { against, consumed, generated, prices, policyVersion, amount } = correction;
   const isOneWay = policyVersion !== null && (consumed === 0n || generated === 0n) && !correction.basis?.met;
   const price = generated === 0n ? prices.consumed : prices.generated;
@@ -258,7 +271,7 @@ function coinLine(ref: LineRef, { kind, counterparty, amount }: CoinLine): State
 
 function tradeLines(
   height: LineRef["height"],
-  { interval, outcome, settlement }: SettledInterval,
+  { interval, outcome, settlement }: TradedPart,
   keys: ReadonlySet<MemberId>,
 ): readonly StatementLine[] {
   const networkCharge = settlement?.supplier?.community?.networkCharge;
@@ -314,7 +327,7 @@ const RESIDUAL_KINDS = {
 
 function residualLines(
   height: LineRef["height"],
-  { interval, outcome, settlement, grid }: SettledInterval,
+  { interval, outcome, settlement, grid }: TradedPart,
   keys: ReadonlySet<MemberId>,
   supplierFuel: (policyVersion: number) => Fuel | null,
 ): readonly StatementLine[] {
