@@ -52,11 +52,6 @@ export function settlesEarlierBill({ figures }: Bill): boolean {
   return figures.lines.some(({ forBill, adjustment }) => forBill !== undefined && !adjustment);
 }
 
-/** Returns true for a bill of release 0.2.0 or earlier, which records no settings. */
-export function isOfEarlierRelease({ rates }: Bill): boolean {
-  return rates === undefined;
-}
-
 /** Adds up the lines of both directions for each kind, earlier bill and adjustment. Sums of 0 are left out. */
 export function lineSums({ lines }: Pick<Figures, "lines">): readonly string[] {
   const keyOf = ({ kind, forBill, adjustment }: Figures["lines"][number]) =>

@@ -13,7 +13,6 @@ import type { BankDetails, BankDetailsByAccount } from "../../../config/stored/b
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import { dayOf, type Valuation } from "../books/movement.ts";
-import { isOfEarlierRelease } from "./billChanges.ts";
 import { nullIfLost } from "./billFiles.ts";
 import { dividedFee } from "./dividedDraft.ts";
 import { taxesOf } from "./figures.ts";
@@ -75,13 +74,10 @@ export async function partsToCompare(
   return parts;
 }
 
-/**
- * Returns false if an issued bill certainly has the prices, the fee and the tax that apply to it today. A bill of
- * release 0.2.0 does not record them, and has checks of its own in the review.
- */
+/** Returns true if the prices, the fee or the tax that an issued bill states may differ from those that apply to it today. */
 export function mayHaveOtherTerms(inputs: BillInputs, part: Part, chain: BillChain): boolean {
   const { kept, pieces, settings } = part;
-  if (kept === null || isOfEarlierRelease(kept)) return false;
+  if (kept === null || part.hasInferredTerms) return false;
 
   return (
     pieces !== undefined ||
@@ -150,7 +146,7 @@ export function lackingLines(
   const charges = subtract(
     today,
     [...own, ...carried.filter(({ kind }) => kind !== "adjustment" && (kind !== "other" || hasOther))],
-    isOfEarlierRelease(bill),
+    part.hasInferredTerms,
   );
 
   // A cancellation leaves the adjustments, and only their tax rate can change.
@@ -187,7 +183,7 @@ function isEntered({ adjustment }: Line): boolean {
  * Subtracts the billed lines from today's, for each kind, direction and tax rate. A changed rate therefore gives two
  * lines: one takes back the amount at the old rate, and one charges it at the new rate.
  *
- * @param comparesOnlyAmounts true for a bill of release 0.2.0, which marks no sales and taxes them as purchases
+ * @param comparesOnlyAmounts true if the billed lines do not say which of them are sales
  */
 function subtract(
   now: readonly Line[],

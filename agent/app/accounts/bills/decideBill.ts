@@ -9,7 +9,7 @@ import type { Bill } from "../../../api/printed/bills.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { settingsOn } from "../../../config/policy/datedSettings.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
-import { asCorrection, isOfEarlierRelease, isUnchanged } from "./billChanges.ts";
+import { asCorrection, isUnchanged } from "./billChanges.ts";
 import { firstDayOf, type Part, ratesFor } from "./runParts.ts";
 
 export type BillDecision =
@@ -44,7 +44,7 @@ export type KeptDetail = "details" | "rates";
 
 /** @param draft the part's bill as it would be today, or null if the gateway no longer has its time */
 export function decideBill(
-  { issued, kept }: Part,
+  { issued, kept, hasInferredTerms }: Part,
   draft: Bill | null,
   circumstances: BillCircumstances,
 ): BillDecision {
@@ -57,7 +57,11 @@ export function decideBill(
       ? { kind: "correct", bill: draft }
       : { kind: "lost", entry: issued };
   if (draft === null) return { kind: "outdated", bill: kept };
-  if (isStillRight(kept, draft, circumstances)) return { kind: "keep", bill: kept };
+
+  // A bill that does not state its terms also has fewer details than a draft, which does not make it wrong.
+  const isReplaced = circumstances.replaces && !hasInferredTerms && hasOtherDetails(kept, draft);
+  if (!isReplaced && isStillRight(kept, draft, circumstances)) return { kind: "keep", bill: kept };
+
   // After a new bill for an earlier time, the later ones must open with its balance, or they would charge it again.
   const opensWrongly =
     circumstances.followsNewBill && kept.figures.openingCents !== draft.figures.openingCents;
@@ -77,10 +81,14 @@ export function cancellationOf(kept: Bill | null, named: number | undefined): Pi
   return isNamed ? {} : { cancels: kept.cancels };
 }
 
-export function keptDetailsOf(kept: Bill, draft: Bill, settings: BillSettings): readonly KeptDetail[] {
-  const hasOtherRates =
-    !isOfEarlierRelease(kept) &&
-    !isDeepStrictEqual(draft.rates, ratesFor(settingsOn(settings, firstDayOf(kept))));
+export function keptDetailsOf(
+  { kept, hasInferredTerms }: Part,
+  draft: Bill,
+  settings: BillSettings,
+): readonly KeptDetail[] {
+  if (kept === null || hasInferredTerms) return [];
+
+  const hasOtherRates = !isDeepStrictEqual(draft.rates, ratesFor(settingsOn(settings, firstDayOf(kept))));
   return [
     ...(hasOtherDetails(kept, draft) ? ["details" as const] : []),
     ...(hasOtherRates ? ["rates" as const] : []),
@@ -95,14 +103,13 @@ function hasOtherDetails(kept: Bill, draft: Bill): boolean {
       [terms?.holder, terms?.iban, terms?.bic, terms?.directDebit],
       [taxDetails?.issuerNumber, taxDetails?.issuerAddress, taxDetails?.exemption],
     ]);
-  // A bill of release 0.2.0 records fewer details, which does not make it wrong.
-  return !isOfEarlierRelease(kept) && detailsOf(kept) !== detailsOf(draft);
+  return detailsOf(kept) !== detailsOf(draft);
 }
 
-function isStillRight(kept: Bill, draft: Bill, { replaces, directsPayments }: BillCircumstances): boolean {
+function isStillRight(kept: Bill, draft: Bill, { directsPayments }: BillCircumstances): boolean {
   if (kept.style.currency !== null && kept.style.currency !== draft.style.currency) return false;
   if (directsPayments && kept.terms?.iban && kept.terms.iban !== draft.terms?.iban) return false;
-  return isUnchanged(kept, draft) && !(replaces && hasOtherDetails(kept, draft));
+  return isUnchanged(kept, draft);
 }
 
 /**

@@ -9,7 +9,6 @@ import type { Bill } from "../../../api/printed/bills.ts";
 import { groupsOf } from "../../../base/groupsOf.ts";
 import { pause } from "../../../base/pausable.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
-import { isOfEarlierRelease } from "./billChanges.ts";
 import {
   type BillChain,
   type BillInputs,
@@ -71,7 +70,7 @@ export async function findDifferences(
   }
 
   // The bills of one period are computed together, so that its energy is read once and can then be released.
-  const compared = parts.filter(({ kept }) => kept && !isOfEarlierRelease(kept));
+  const compared = parts.filter(({ kept, hasInferredTerms }) => kept && !hasInferredTerms);
   for (const same of groupsOf(compared, ({ from, to }) => `${from} ${to}`)) {
     const redrafts = await source.redraft(same);
     for (const [at, part] of same.entries())

@@ -1,6 +1,22 @@
 /**
- * Finds what a bill must show for the time before its period. Payments, late energy, moves, the supplier's invoice and
- * settings can all be dated into a period that is already billed.
+ * Finds what a bill must show for the time before its period.
+ *
+ * An issued bill never changes, but its inputs can. Payments, late energy, moves, the supplier's invoice and settings can
+ * all be dated into a period that is already billed. The next bill must still open with the previous closing balance, and
+ * must show each such amount exactly once, with the tax of its own time.
+ *
+ * No list of changes is kept. They are derived again for each draft, so a change that is undone disappears by itself:
+ *
+ * 1. The ledger's balance at the end of the period should equal the previous bill's, plus the period's own charges and
+ *    payments. The difference is the `rest` that must be explained.
+ * 2. Payments from before the period that no bill lists explain a part of it.
+ * 3. The earlier bills are computed again, newest first. What a bill's time costs today, less what it and later bills have
+ *    charged for that time, becomes lines that name the bill (`compareBill.ts`). A changed tax rate or fee does not show in
+ *    the ledger's balance, so the bills that it may affect are compared even if nothing is left to explain.
+ * 4. The caller shows what is still unexplained as a line of its own, so that the bill agrees with the ledger.
+ *
+ * Usually the rest is 0 and no setting has changed, and then no earlier bill is read. `findDifferences.ts` makes the same
+ * comparison for the treasurer's list of outdated bills.
  *
  * @source docs/reference/bills.md, "Late changes"
  */

@@ -213,8 +213,7 @@ async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readon
         bills.push({ standing: "outdated", bill: decision.bill, part });
         break;
       case "keep": {
-        const keeps =
-          request.corrects && draft !== null ? keptDetailsOf(decision.bill, draft, source.settings) : [];
+        const keeps = request.corrects && draft !== null ? keptDetailsOf(part, draft, source.settings) : [];
         bills.push({ standing: "issued", bill: decision.bill, part, keeps });
         break;
       }

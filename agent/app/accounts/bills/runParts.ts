@@ -11,7 +11,6 @@ import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { formerCurrencyOn, settingsOn } from "../../../config/policy/datedSettings.ts";
 import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
-import { coinsText } from "../../../core/market/coins.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { GenesisBody } from "../../../core/membership/genesis.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
@@ -23,6 +22,7 @@ import { msg } from "../../../input/message.ts";
 import { minorDigits } from "../../../input/writtenAmount.ts";
 import { BillingError } from "../billingError.ts";
 import { dayOf, timeOf } from "../books/movement.ts";
+import { billTerms } from "../legacy/billTerms.ts";
 import { localText } from "../site/siteAccounts.ts";
 import { timeInZone } from "../timeInZone.ts";
 import type { IssuedSeries } from "./issuedSeries.ts";
@@ -34,6 +34,8 @@ export type Part = Period & {
   readonly kept: Bill | null;
   /** The settings of its first day. */
   readonly settings: BillSettings;
+  /** True if the issued bill does not state its prices and tax rates, so that only its amounts can be compared. */
+  readonly hasInferredTerms?: boolean;
   /** Present if dated changes lie within an issued bill's time. Each piece has the settings of its own days. */
   readonly pieces?: readonly Part[];
 };
@@ -94,7 +96,8 @@ export async function issuedPart(calendar: Omit<Calendar, "currencies">, issued:
   const own = kept
     ? periodSettings(settings, kept)
     : settingsOn(settings, dateAt(time, from * genesis.intervalMs));
-  const part = { account, from, to, issued, kept, settings: own };
+  const hasInferredTerms = kept !== null && billTerms(kept, settings).areInferred;
+  const part = { account, from, to, issued, kept, settings: own, hasInferredTerms };
 
   const pieces = kept === null ? [] : piecesOf(part, kept, calendar);
   return pieces.length > 1 ? { ...part, pieces } : part;
@@ -128,7 +131,7 @@ export function without(period: Period, others: readonly Period[]): readonly Per
 
 /** Returns the settings without the dated changes. An issued bill keeps those that it was issued with. */
 export function undatedSettings(settings: BillSettings, kept: Bill | null): BillSettings {
-  return kept === null ? settings : { ...settings, ...ratesOf(kept, settings) };
+  return kept === null ? settings : { ...settings, ...issuedSettings(kept, settings) };
 }
 
 /** Applies today's dated changes to the first day of an issued bill, which keeps its currency and its time zone. */
@@ -266,34 +269,12 @@ export function inCurrency(settings: BillSettings, currency: string | null): Bil
   return currency === null ? settings : { ...settings, currency, digits: minorDigits(currency) };
 }
 
-/** A bill of an earlier release does not record its settings, so they are read from its lines. */
-function ratesOf(bill: Bill, settings: BillSettings): Partial<BillSettings> {
-  const { prices } = bill;
-  const { lines } = bill.figures;
-  const rates = bill.undatedRates ?? bill.rates;
-
-  const energy = lines.find(({ kind }) => kind === "energy");
-  const stated = prices?.find(({ kind }) => kind === "energy")?.priceMicroCoins;
-  const inferred =
-    energy &&
-    (energy.wh === 0
-      ? settings.price
-      : coinsText(BigInt(stated ?? Math.round((Number(energy.microCoins) * 1_000) / energy.wh))));
-  const usual = lines.find(
-    ({ kind }) => !(kind in settings.taxPercent) && kind !== "sold" && kind !== "fed-in",
-  );
-  const own = lines.filter(
-    ({ kind, taxPercent }) => kind in settings.taxPercent || taxPercent !== usual?.taxPercent,
-  );
-
-  const { taxPercent, price, memberFee, buyerPrice, sellerPrice, netPrices, tariffs } = rates ?? {
-    taxPercent: {
-      ...settings.taxPercent,
-      ...(usual && { usual: usual.taxPercent }),
-      ...Object.fromEntries(own.map(({ kind, taxPercent }) => [kind, taxPercent])),
-    },
-    price: lines.length === 0 ? settings.price : inferred,
-  };
+/** Returns the settings that a bill was issued with, before the dated changes. */
+function issuedSettings(bill: Bill, settings: BillSettings): Partial<BillSettings> {
+  const { taxPercent, price, memberFee, buyerPrice, sellerPrice, netPrices, tariffs } = billTerms(
+    bill,
+    settings,
+  ).rates;
   return {
     taxPercent: { usual: 0, ...taxPercent },
     price,

@@ -1,8 +1,7 @@
 /**
- * Reviews the accounts for what release 0.2.0 collected, paid out or taxed wrongly. It stores nothing, so a finding
- * lasts exactly until its cause is corrected.
+ * Reviews the accounts for wrong amounts. It stores nothing, so a finding lasts exactly until its cause is corrected.
  *
- * @source docs/reference/compatibility.md, "Accounts of release 0.2.0"
+ * @source docs/reference/accounts.md, "Findings of the review"
  */
 
 import type { Finding } from "../../../api/printed/booksReview.ts";
@@ -10,21 +9,14 @@ import { mapPausably, withPauses } from "../../../base/pausable.ts";
 import { readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
-import { DAY_MS } from "../../../core/units.ts";
-import { dateAt, laterDate } from "../../../input/calendar.ts";
 import type { Accounting } from "../accounting.ts";
-import { isOfEarlierRelease } from "../bills/billChanges.ts";
-import { currenciesOf } from "../bills/currencies.ts";
 import { differenceFindings } from "../bills/differenceTexts.ts";
+import { reviewBills } from "../legacy/reviewBills.ts";
+import { hasRecentLegacyBills, ledgerFacts, upgradedOn } from "../legacy/reviewFacts.ts";
 import { matchBankRows } from "./matchBankRows.ts";
-import { timeOf } from "./movement.ts";
 import { type History, readHistory } from "./readHistory.ts";
 import { reviewBank } from "./reviewBank.ts";
-import { type BillFacts, reviewBills } from "./reviewBills.ts";
 import { reviewPayments } from "./reviewPayments.ts";
-
-/** Reminders end after this time, because a street then no longer has the blocks for a correction. */
-const REMINDER_MS = 400 * DAY_MS;
 
 /**
  * Returns the findings by account, each account's in the order in which to correct them.
@@ -74,34 +66,8 @@ async function recordFindings(accounting: Accounting): Promise<Finding[]> {
   return [...(await reviewBank(accounting, history)), ...ofAccounts.flat()];
 }
 
-/** Counts the findings to remind a treasurer of. It reads only one bill, unless an earlier release issued recent ones. */
+/** Counts the findings to remind a treasurer of. It reads only one bill, unless there are recent legacy bills. */
 export async function countFindings(accounting: Accounting): Promise<number> {
-  const { issued, recipients, intervalMs, nowMs } = accounting;
-  const first = issued.entries.find(
-    ({ account, to }) => to * intervalMs > nowMs() - REMINDER_MS && recipients.includes(account),
-  );
-  const bill = first && (await issued.load(first));
-  return bill && isOfEarlierRelease(bill)
-    ? (await recordFindings(accounting)).filter(({ account }) => account !== "").length
-    : 0;
-}
-
-/** Returns the day after the last on which an earlier release may have run, or an empty text if it billed nothing. */
-function upgradedOn({ accounts, terms }: History): string {
-  const bills = accounts.flatMap(({ issued }) => issued).sort((one, other) => one.issuedMs - other.issuedMs);
-  const first = bills.find((bill) => !isOfEarlierRelease(bill));
-  if (!bills.some(isOfEarlierRelease)) return "";
-  return laterDate(first ? dateAt(timeOf(first), first.issuedMs) : terms.today, 1);
-}
-
-async function ledgerFacts(
-  accounting: Accounting,
-): Promise<Pick<BillFacts, "currencies" | "intervalMs" | "heldFromMs">> {
-  const { intervalMs } = accounting;
-  if (accounting.kind === "community") return { currencies: [], intervalMs, heldFromMs: 0 };
-  const ledger =
-    accounting.kind === "street" ? accounting.street.ledger : await accounting.site.keeper.states();
-  const base = ledger.base.height === 0 ? 0 : ledger.base.nextInterval;
-  const heldFrom = accounting.kind === "street" ? base : accounting.site.siteAccounts.since;
-  return { currencies: await currenciesOf(ledger), intervalMs, heldFromMs: heldFrom * intervalMs };
+  if (!(await hasRecentLegacyBills(accounting))) return 0;
+  return (await recordFindings(accounting)).filter(({ account }) => account !== "").length;
 }

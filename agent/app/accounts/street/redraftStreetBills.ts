@@ -3,7 +3,6 @@
 import type { Bill } from "../../../api/printed/bills.ts";
 import { groupsOf } from "../../../base/groupsOf.ts";
 import type { BankDetailsByAccount } from "../../../config/stored/bankDetailsFile.ts";
-import { isOfEarlierRelease } from "../bills/billChanges.ts";
 import { dividedDraft } from "../bills/dividedDraft.ts";
 import { saleTaxPercentOf, taxPercentOf } from "../bills/figures.ts";
 import { isLedgerLine } from "../bills/lineOrigin.ts";
@@ -47,7 +46,7 @@ export async function streetRedrafter(
     });
   const redraft = (part: Part) => {
     const { kept } = part;
-    if (kept === null || isOfEarlierRelease(kept) || !isHeld(street, part.from)) return null;
+    if (kept === null || part.hasInferredTerms || !isHeld(street, part.from)) return null;
     return divided(part, (whole) => taxedAgain(kept, whole, bankDetails));
   };
   return { divided, redraft };

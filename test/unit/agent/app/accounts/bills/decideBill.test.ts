@@ -67,11 +67,14 @@ test("other details count on request, and are otherwise named as kept", () => {
   ];
   for (const draft of drafts) {
     assert.equal([decide(KEPT, draft), decide(KEPT, draft, "replaces")], ["keep", "outdated"]);
-    assert.equal(keptDetailsOf(KEPT, draft, settingsOf()), ["details"]);
+    assert.equal(keptDetailsOf({ kept: KEPT }, draft, settingsOf()), ["details"]);
   }
   const taxed = settingsOf({ taxPercent: { usual: 7 } });
-  assert.equal([decide(KEPT, KEPT, "replaces"), keptDetailsOf(KEPT, KEPT, taxed)], ["keep", ["rates"]]);
-  assert.equal(keptDetailsOf({ ...KEPT, rates: undefined }, drafts[0], taxed), []);
+  assert.equal(
+    [decide(KEPT, KEPT, "replaces"), keptDetailsOf({ kept: KEPT }, KEPT, taxed)],
+    ["keep", ["rates"]],
+  );
+  assert.equal(keptDetailsOf({ kept: KEPT, hasInferredTerms: true }, drafts[0], taxed), []);
 });
 
 test("a period gets a bill if it has something to show", () => {

@@ -1,7 +1,7 @@
 /** The review's findings about the bills of release 0.2.0, which have no `rates`. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { reviewBills } from "../../../../../../agent/app/accounts/books/reviewBills.ts";
+import { reviewBills } from "../../../../../../agent/app/accounts/legacy/reviewBills.ts";
 import {
   historyOf,
   ITEM_TERMS,

@@ -1,5 +1,5 @@
 /**
- * Finds the bills that charge or tax a wrong amount.
+ * Finds the legacy bills that charge or tax a wrong amount.
  *
  * @source docs/reference/accounts.md, "Findings of the review"
  */
@@ -13,15 +13,15 @@ import type { BankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { microCoinsOf, shortCoins } from "../../../core/market/coins.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
-import { isOfEarlierRelease } from "../bills/billChanges.ts";
 import { centsOf, SALE_KINDS, taxPercentOf } from "../bills/figures.ts";
 import { isLedgerLine } from "../bills/lineOrigin.ts";
 import type { Line } from "../bills/ownLines.ts";
 import { type Currencies, periodSettings } from "../bills/runParts.ts";
 import { taxDetailsOf } from "../bills/taxDetails.ts";
-import { dayOf, timeOf, type Valuation } from "./movement.ts";
-import { type AccountHistory, openingGaps } from "./readHistory.ts";
-import { amountText, correctCommand, type Fault } from "./reviewAdvice.ts";
+import { dayOf, timeOf, type Valuation } from "../books/movement.ts";
+import { type AccountHistory, openingGaps } from "../books/readHistory.ts";
+import { amountText, correctCommand, type Fault } from "../books/reviewAdvice.ts";
+import { isLegacyBill } from "./billTerms.ts";
 
 export type BillFacts = Valuation & {
   readonly settings: BillSettings;
@@ -36,20 +36,20 @@ export type BillFacts = Valuation & {
   readonly heldFromMs: number;
 };
 
-/** The kinds of line in which an earlier release combined purchases and sales. */
+/** The kinds of line in which a legacy bill combines purchases and sales. */
 const MIXED_KINDS: readonly string[] = ["late", "energy"];
 
 export function reviewBills(history: AccountHistory, facts: BillFacts): readonly Fault[] {
   const faults = history.series.flatMap((bill) => {
     const versions = history.issued.filter(({ figures }) => figures.fromMs === bill?.figures.fromMs);
     const [original, correction] = versions;
-    if (bill === null || original === undefined || !isOfEarlierRelease(original)) return [];
-    const isRerated = correction !== undefined && isOfEarlierRelease(correction);
+    if (bill === null || original === undefined || !isLegacyBill(original)) return [];
+    const isRerated = correction !== undefined && isLegacyBill(correction);
     const found = [
       wrongCurrency(bill, facts),
       isRerated && wrongRate(bill, original, facts),
       isRerated && wrongPrice(bill, original, facts),
-      isOfEarlierRelease(bill) && sellerTax(bill, facts),
+      isLegacyBill(bill) && sellerTax(bill, facts),
     ];
     return found.flatMap((fault) =>
       fault ? { bill: bill.number, currency: bill.style.currency, ...fault } : [],
@@ -169,7 +169,7 @@ function wrongPrice(bill: Bill, original: Bill, facts: BillFacts): BillFault {
   };
 }
 
-/** An earlier release deducted the VAT of sales from that of purchases, whether or not the seller was taxable. */
+/** A legacy bill deducts the VAT of sales from that of purchases, whether or not the seller is taxable. */
 function sellerTax(bill: Bill, facts: BillFacts): BillFault {
   const { lines } = bill.figures;
   const parts = (bill.prices ?? lines).map((part) => {
