@@ -34,6 +34,11 @@ export function ceilDivided(value: bigint, by: bigint): bigint {
   return (value > 0n ? value + by - 1n : value) / by;
 }
 
+/** Divides by a positive number, and rounds halves away from zero. */
+export function roundDivided(value: bigint, by: bigint): bigint {
+  return (2n * value + (value < 0n ? -by : by)) / (2n * by);
+}
+
 /** Adds `amount` to the entry for `key`, modifying the map. A missing entry counts as 0. */
 export function addTo<Key>(sums: Map<Key, bigint>, key: Key, amount: bigint): void {
   sums.set(key, (sums.get(key) ?? 0n) + amount);

@@ -11,10 +11,11 @@ import type { StatusView } from "../../api/status.ts";
 import type { TariffView } from "../../api/tariff.ts";
 import { Turns } from "../../base/turns.ts";
 import { readBlock } from "../../core/ledger/blocks/block.ts";
-import { savedBy } from "../../core/ledger/reports/savings.ts";
-import { changeOf, type StatementLine, statementLines } from "../../core/ledger/reports/statementLine.ts";
+import { periodMoney } from "../../core/ledger/reports/periodMoney.ts";
+import { type StatementLine, statementLines } from "../../core/ledger/reports/statementLine.ts";
+import { addLine, openSums } from "../../core/ledger/reports/statementSums.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { height } from "../../core/units.ts";
+import { height, microCoins } from "../../core/units.ts";
 import { replaceDurably } from "../../files/durableFile.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
 
@@ -94,9 +95,12 @@ export class MoneyCounter {
     for (let at = first; at <= Math.min(head, first + MAX_BLOCKS - 1); at += 1) {
       const stored = await this.#view.block(height(at));
       const read = stored && readBlock(stored.block);
+      const lines = read?.kind === "accept" ? statementLines(read.value, this.#keys) : [];
       // A restored gateway catches up on intervals that its former counter has already reported.
-      for (const line of read?.kind === "accept" ? statementLines(read.value, this.#keys) : [])
-        if ((line.booked + 1) * intervalMs > Date.parse(totals.since)) add(totals, line);
+      add(
+        totals,
+        lines.filter(({ booked }) => (booked + 1) * intervalMs > Date.parse(totals.since)),
+      );
       totals.height = at;
     }
     const isChanged = (Object.keys(ZERO) as (keyof typeof ZERO)[]).some(
@@ -173,17 +177,28 @@ function isCurrent({ ledger, sync }: StatusView, totals: MoneyTotals): boolean {
   return ledger.height >= totals.height && sync.behindBy === 0;
 }
 
-function add(totals: MoneyTotals, line: StatementLine): void {
-  if (line.kind === "payment" || line.kind === "issued" || line.kind === "booked") return;
-  const { direct = 0n, networkCharge = 0n, alone = 0n } = line;
-  const amount = line.isUnregistered ? alone : changeOf(line) + direct - networkCharge;
-  if (line.given > line.received || line.kind === "call-reward") totals.compensation += amount;
-  else totals.cost -= amount;
-  totals.saved += savedBy(line);
-  // A reward is for energy that another line has counted. A correction has the gross energy of both directions.
-  const netWh = line.kind === "call-reward" ? 0n : line.received - line.given;
-  if (netWh > 0n) totals.importedWh += netWh;
-  else totals.exportedWh -= netWh;
+/** Adds the lines of one block. */
+function add(totals: MoneyTotals, lines: readonly StatementLine[]): void {
+  const sums = openSums();
+  for (const line of lines) addLine(sums, line.isUnregistered ? withSupplierAlone(line) : line);
+  const { earned, paid } = periodMoney(sums.money, sums.offLedger);
+  totals.compensation += earned;
+  totals.cost += paid;
+  totals.saved += sums.offLedger.get("saved") ?? 0n;
+
+  for (const [kind, received] of sums.received) {
+    // A reward is for energy that another line has counted. A correction has the gross energy of both directions.
+    const netWh = kind === "call-reward" ? 0n : received - (sums.given.get(kind) ?? 0n);
+    const isExport = kind === "correction" ? netWh < 0n : kind === "sold" || kind === "supplier-fed-in";
+    if (isExport) totals.exportedWh -= netWh;
+    else totals.importedWh += netWh;
+  }
+}
+
+/** While a street is not registered, the supplier bills all energy, and nobody pays what the ledger has charged. */
+function withSupplierAlone({ alone, direct: _, ...line }: StatementLine): StatementLine {
+  const none = microCoins(0n);
+  return { ...line, amount: alone ?? none, fee: none, carbon: none };
 }
 
 /** Reads the file. A missing or damaged file gives null, and the counter starts again. */

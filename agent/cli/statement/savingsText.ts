@@ -1,7 +1,7 @@
 /** Formats the amounts of a period that are not part of the balance. */
 import type { PeriodView } from "../../api/printed/statement.ts";
 import type { Currency } from "../../core/market/coins.ts";
-import { signedSumText, sumText } from "../shared/terminal/money.ts";
+import { roundedAmount, signedSumText, sumText } from "../shared/terminal/money.ts";
 import { figureTable } from "../shared/terminal/text.ts";
 
 const DIRECT = [
@@ -15,7 +15,9 @@ const DIRECT = [
 export function savingsLines({ offLedger = {} }: PeriodView, currency: Currency): readonly string[] {
   const direct = DIRECT.flatMap(([name, label]) => {
     const amount = offLedger[name];
-    return amount === undefined ? [] : [[`    ${label}`, `${signedSumText(amount, currency)} ${currency}`]];
+    return amount === undefined
+      ? []
+      : [[`    ${label}`, `${signedSumText(roundedAmount(amount, currency), currency)} ${currency}`]];
   });
   const { saved, wouldSave } = offLedger;
   return [
@@ -28,10 +30,16 @@ export function savingsLines({ offLedger = {} }: PeriodView, currency: Currency)
         ]),
     ...(saved === undefined
       ? []
-      : [`  saved compared with the supplier alone  ${sumText(saved, currency)} ${currency}`, ""]),
+      : [
+          `  saved compared with the supplier alone  ${sumText(roundedAmount(saved, currency), currency)} ${currency}`,
+          "",
+        ]),
     ...(wouldSave === undefined
       ? []
-      : [`  would have saved as a registered community  ${sumText(wouldSave, currency)} ${currency}`, ""]),
+      : [
+          `  would have saved as a registered community  ${sumText(roundedAmount(wouldSave, currency), currency)} ${currency}`,
+          "",
+        ]),
   ];
 }
 

@@ -8,7 +8,7 @@ import { type CsvCell, type CsvSeparator, csvText } from "../../core/ledger/repo
 import type { SumKind } from "../../core/ledger/reports/statementSums.ts";
 import { unitName } from "../../core/market/coins.ts";
 import type { LocalTime } from "../../input/localTime.ts";
-import { signedSumText, sumText } from "../shared/terminal/money.ts";
+import { roundedAmount, signedSumText, sumText } from "../shared/terminal/money.ts";
 import { figureTable, NARROW_COLUMNS, wrapped } from "../shared/terminal/text.ts";
 import { directSum, savingsLines } from "./savingsText.ts";
 import { CURRENCY_COLUMNS, ENERGIES, energyLines, neighbourTable } from "./text.ts";
@@ -117,7 +117,9 @@ function moneyTable(view: SummaryView): readonly string[] {
   const sums = Object.entries(SUMS).flatMap(([kind, name]) => {
     const sum = microCoins[kind];
     const isDirect = sum === "0" && kind.startsWith("supplier-") && view.offLedger !== undefined;
-    return sum === undefined || isDirect ? [] : [[`    ${name}`, signedSumText(sum, currency)]];
+    return sum === undefined || isDirect
+      ? []
+      : [[`    ${name}`, signedSumText(roundedAmount(sum, currency), currency)]];
   });
   return figureTable(
     ["  opening balance", sumText(openingMicroCoins, currency), unitName(currency)],
@@ -136,9 +138,9 @@ function partTable({ by, parts, offLedger, currency }: SummaryView): readonly st
     `  ${date}`,
     String(energyWh.consumed),
     String(energyWh.generated),
-    signedSumText(changeMicroCoins, unit),
+    signedSumText(roundedAmount(changeMicroCoins, unit), unit),
     sumText(closingMicroCoins, unit),
-    ...(own?.saved === undefined ? [] : [sumText(own.saved, unit)]),
+    ...(own?.saved === undefined ? [] : [sumText(roundedAmount(own.saved, unit), unit)]),
   ]);
   const headings = [`  ${by}`, "consumed Wh", "generated Wh", "change", "balance"];
   return [...figureTable(hasSaved ? [...headings, "saved"] : headings, rows), ""];

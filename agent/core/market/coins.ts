@@ -3,7 +3,7 @@
  * point.
  */
 
-import { ceilDivided } from "../integers.ts";
+import { ceilDivided, roundDivided } from "../integers.ts";
 
 /** The street's ISO 4217 code, or null if it counts in ledger units. One unit is one unit of the currency. */
 export type Currency = string | null;
@@ -56,6 +56,15 @@ export function coinsWithUnit(microCoins: string | bigint, currency: Currency = 
 /** Returns the word that follows an amount or heads a column of amounts: `EUR` or `units`. */
 export function unitName(currency: Currency | undefined): string {
   return currency ?? "units";
+}
+
+/**
+ * Rounds a charge, an earning or a saving in micro-units to `digits` decimal places, as the lines of a bill are rounded.
+ * The result is in micro-units.
+ */
+export function roundedCoins(microCoins: bigint, digits: number): bigint {
+  const step = 10n ** BigInt(COIN_DIGITS - digits);
+  return roundDivided(microCoins, step) * step;
 }
 
 /**

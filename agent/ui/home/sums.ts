@@ -1,19 +1,11 @@
 /** Groups and rounds a period's sums for display. */
 import type { PeriodSums } from "../../api/household/accounts.ts";
 import type { HomeView } from "../../api/household/now.ts";
+import { type KindSum, periodMoney, sumOfKinds } from "../../core/ledger/reports/periodMoney.ts";
+import { roundedCoins } from "../../core/market/coins.ts";
 
-/** The kinds of line that count as earned and as paid. Late energy is counted by the sign of its sum. */
-const EARNED = ["sold", "supplier-fed-in", "call-reward"];
-const PAID = ["bought", "supplier-bought", "imbalance", "fee", "carbon", "network-charge"];
 /** The kinds of line that are compared with the supplier's prices. */
 const COMPARED = ["sold", "bought", "supplier-fed-in", "supplier-bought", "fee", "carbon"];
-/** The kind of line behind each amount that the household settles with its own supplier. */
-const DIRECT_KINDS = {
-  directFedIn: "supplier-fed-in",
-  directBought: "supplier-bought",
-  directLate: "correction",
-  networkCharge: "network-charge",
-};
 /**
  * A statement's energy fields, grouped by counterparty. Each group's name is also the CSS class of its
  * colour.
@@ -34,7 +26,7 @@ export type Source = keyof typeof SIDES.used;
 export type Share = readonly [Source, number];
 /** A kind of statement line and its sum in micro-coins, which is negative for a cost. */
 export type Row = readonly [kind: string, micro: number];
-/** A period's money in micro-coins. `earned` and `paid` cover both lists of rows. */
+/** A period's rounded money in micro-coins. `earned` and `paid` cover both lists of rows. */
 export type Money = {
   /** The changes of the household's balance. */
   readonly street: readonly Row[];
@@ -42,6 +34,8 @@ export type Money = {
   readonly supplier: readonly Row[];
   readonly earned: number;
   readonly paid: number;
+  /** The earnings minus the costs. */
+  readonly net: number;
   /** Null if nothing was compared with the supplier's prices. */
   readonly saved: number | null;
   /** The saving that was missed while the street was not registered. Null if the period has no such time. */
@@ -60,30 +54,30 @@ export function energyOf(sums: PeriodSums, side: Side): number {
 }
 
 /**
- * Returns a period's money. Rows are rounded before they are added, so that the figures on screen add up.
- * Payments and issued units are neither earned nor paid.
- *
- * @param step the amount to round to, in micro-coins
+ * Returns a period's money. Each figure is its exact amount, rounded once, so it is the same wherever it appears. As on a
+ * bill, a row `rounding` makes a list add up to its rounded total.
  */
-export function moneyOf({ coins, offLedger = {} }: PeriodSums, step = 1): Money {
-  const direct = Object.entries(DIRECT_KINDS).flatMap(([name, kind]): Row[] =>
-    name in offLedger ? [[kind, Number(offLedger[name])]] : [],
-  );
-  const posted = Object.entries(coins)
-    .map(([kind, micro]): Row => [kind, Number(micro)])
-    .filter(([kind, micro]) => micro !== 0 || !direct.some(([other]) => other === kind));
-  const street = roundedRows(posted, step);
-  const supplier = roundedRows(direct, step);
-  const sumOf = (kinds: readonly string[], lateSign: number) =>
-    total(
-      [...street, ...supplier]
-        .filter(([kind, micro]) => kinds.includes(kind) || (kind === "correction" && micro * lateSign > 0))
-        .map(([, micro]) => micro),
-    );
-  const [saved = null, wouldSave = null] = ["saved", "wouldSave"].map((name) =>
-    name in offLedger ? roundPreservingTotal([Number(offLedger[name])], step)[0] : null,
-  );
-  return { street, supplier, earned: sumOf(EARNED, 1), paid: 0 - sumOf(PAID, -1), saved, wouldSave };
+export function moneyOf({ coins, offLedger = {} }: PeriodSums, digits: number): Money {
+  const exact = (amounts: Readonly<Record<string, string>>) =>
+    new Map(Object.entries(amounts).map(([name, micro]) => [name, BigInt(micro)]));
+  const round = (micro: bigint | string) => Number(roundedCoins(BigInt(micro), digits));
+  const rowsOf = (sums: readonly KindSum[]): readonly Row[] => {
+    const rows = sums.map(([kind, micro]): Row => [kind, round(micro)]);
+    const rest = round(sumOfKinds(sums)) - total(rows.map(([, micro]) => micro));
+    return rest === 0 ? rows : [...rows, ["rounding", rest]];
+  };
+
+  const { street, supplier, earned, paid } = periodMoney(exact(coins), exact(offLedger));
+  const { saved, wouldSave } = offLedger;
+  return {
+    street: rowsOf(street),
+    supplier: rowsOf(supplier),
+    earned: round(earned),
+    paid: round(paid),
+    net: round(earned - paid),
+    saved: saved === undefined ? null : round(saved),
+    wouldSave: wouldSave === undefined ? null : round(wouldSave),
+  };
 }
 
 /** Returns true if a period's only saving is one that the street would have made as a registered community. */
@@ -140,25 +134,6 @@ export function mergeSums(periods: readonly PeriodSums[]): PeriodSums {
   };
 }
 
-/**
- * Rounds micro-coin amounts to multiples of `step` by the largest remainder method, so that a column adds up
- * to its displayed total.
- */
-export function roundPreservingTotal(micros: readonly number[], step: number): readonly number[] {
-  const rests = micros.map((micro) => ((micro % step) + step) % step);
-  const byRest = [...rests.keys()].sort((one, other) => (rests[other] ?? 0) - (rests[one] ?? 0));
-  const raised = byRest.slice(0, Math.round(total(rests) / step));
-  return micros.map((micro, at) => micro - (rests[at] ?? 0) + (raised.includes(at) ? step : 0));
-}
-
 export function total(values: readonly number[]): number {
   return values.reduce((sum, value) => sum + value, 0);
-}
-
-function roundedRows(rows: readonly Row[], step: number): readonly Row[] {
-  const column = roundPreservingTotal(
-    rows.map(([, micro]) => micro),
-    step,
-  );
-  return rows.map(([kind], at) => [kind, column[at] ?? 0]);
 }

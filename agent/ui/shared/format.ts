@@ -91,7 +91,8 @@ export function isolateName(name: string): string {
   return /^[ -~]*$/.test(name) ? name : `\u2068${name.replace(/[\p{Bidi_Control}\p{Zp}]/gu, "")}\u2069`;
 }
 
-function minorDigits(): number {
+/** Returns the number of decimal places that a total shows. */
+export function minorDigits(): number {
   if (currency.value === null) return 2;
   const format = numberFormat({ style: "currency", currency: currency.value });
   return format.resolvedOptions().maximumFractionDigits ?? 2;

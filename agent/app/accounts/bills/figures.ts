@@ -12,9 +12,10 @@ import { totalOf } from "../../../base/totalOf.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { BankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { TaxStatus } from "../../../config/stored/taxStatus.ts";
+import { roundDivided } from "../../../core/integers.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { byKey } from "../../../core/ledger/state/governance.ts";
-import { microCoinsOf } from "../../../core/market/coins.ts";
+import { microCoinsOf, roundedCoins } from "../../../core/market/coins.ts";
 import { worthOf } from "../../../core/market/settle.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import { MAIN_METERING_POINT } from "../../../core/membership/meteringPoints.ts";
@@ -79,7 +80,7 @@ export function energyByPeriod(
 
 /** Converts micro-coins to the currency's smallest unit, rounding halves away from zero. */
 export function centsOf(amount: bigint, settings: Pick<BillSettings, "digits">): number {
-  return Number(rounded(amount, microCoinsPerCent(settings)));
+  return Number(roundedCoins(amount, settings.digits) / microCoinsPerCent(settings));
 }
 
 /** Returns the number of micro-coins in the currency's smallest unit. */
@@ -142,11 +143,11 @@ export function taxesOf(lines: Figures["lines"], style: Pick<BillSettings, "digi
     const [{ taxPercent: percent, isSale }] = group;
     const rate = BigInt(Math.round(percent * 100));
     const gross = totalOf(group, ({ microCoins }) => BigInt(microCoins));
-    const net = rounded(gross * WHOLE, (WHOLE + rate) * microCoinsPerCent(style));
+    const net = roundDivided(gross * WHOLE, (WHOLE + rate) * microCoinsPerCent(style));
     return {
       percent,
       netCents: Number(net),
-      taxCents: Number(rounded(net * rate, WHOLE)),
+      taxCents: Number(roundDivided(net * rate, WHOLE)),
       ...(isSale && { isSale }),
     };
   });
@@ -253,8 +254,4 @@ function suppliesOf(items: readonly UsageItem[], { basis, price = "0" }: BillSet
 
 function centsIn(parts: readonly { readonly cents: number }[]): number {
   return parts.reduce((sum, { cents }) => sum + cents, 0);
-}
-
-function rounded(value: bigint, by: bigint): bigint {
-  return (2n * value + (value < 0n ? -by : by)) / (2n * by);
 }

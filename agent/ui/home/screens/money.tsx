@@ -8,7 +8,7 @@ import { BillList, OwnBills, useOwnBills } from "../../ownBills/ownBills.tsx";
 import { paymentReason } from "../../paymentReason.ts";
 import { useAction } from "../../shared/action.ts";
 import { Button, type Children, FaultText } from "../../shared/form.tsx";
-import { amount, dateText, energy, minorUnit, signedAmount } from "../../shared/format.ts";
+import { amount, dateText, energy, minorDigits, minorUnit, signedAmount } from "../../shared/format.ts";
 import { type Column, Table } from "../../shared/table.tsx";
 import { beginOf } from "../calendar.ts";
 import {
@@ -36,7 +36,6 @@ import {
   mergeSums,
   moneyOf,
   type Row,
-  roundPreservingTotal,
   total,
 } from "../sums.ts";
 import { Amount, Balance } from "./balance.tsx";
@@ -122,7 +121,7 @@ function Statement({ isLead, children, ...props }: PeriodProps & Lead & Children
       </>
     );
   const range = rangeOf(live, unit, back);
-  const rounded = moneyOf(sums, minorUnit());
+  const rounded = moneyOf(sums, minorDigits());
   return (
     <div class="columns">
       <div class="stack">
@@ -159,9 +158,8 @@ function Result({
   isLead,
   ...props
 }: LiveProps & SumsProps & Lead & { readonly settled: string }): VNode {
-  const { earned, paid, saved, wouldSave } = props;
+  const { earned, paid, net, saved, wouldSave } = props;
   const texts = laterTexts.money;
-  const net = earned - paid;
   const netName = net >= 0 ? texts.netEarned : texts.netCost;
   const alone = net - (saved ?? 0) - (wouldSave ?? 0);
   const aloneText = (alone >= 0 ? texts.aloneEarned : texts.aloneCost)(amount(Math.abs(alone)));
@@ -282,7 +280,7 @@ function Subtotals({ live, unit, buckets }: PeriodProps): VNode {
   const rows = buckets
     .filter(({ sums }) => sums.intervals > 0)
     .reverse()
-    .map((bucket, at) => ({ ...bucket, ...moneyOf(bucket.sums), at }));
+    .map((bucket) => ({ ...bucket, ...moneyOf(bucket.sums, minorDigits()) }));
 
   // A phone has room for only one kind of saving, and the real one matters more.
   const saving = rows.some((row) => row.saved !== null && !isOnlyPossible(row)) ? "saved" : "wouldSave";
@@ -290,14 +288,12 @@ function Subtotals({ live, unit, buckets }: PeriodProps): VNode {
     rows.some((row) => row[name] !== null),
   );
 
-  const amounts = names.map((name): Column<(typeof rows)[number]> => {
-    const exact = rows.map((row) => row[name] ?? 0);
-    const rounded = roundPreservingTotal(exact, minorUnit());
-    return {
+  const amounts = names.map(
+    (name): Column<(typeof rows)[number]> => ({
       heading: t.money[name],
-      cell: (row) => (row[name] === null ? "–" : amount(rounded[row.at] ?? 0)),
-    };
-  });
+      cell: (row) => (row[name] === null ? "–" : amount(row[name])),
+    }),
+  );
   const link = ({ fromMs }: Bucket) => (
     <a href={`#/money/${part}/${Math.round((beginOf(part, live.todayMs) - fromMs) / USUAL_MS[part])}`}>
       {(part === "day" ? shortDay : monthName)(fromMs)}

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import type { PeriodSums } from "../../../api/household/accounts.ts";
-import { amount, energy, minorUnit } from "../../shared/format.ts";
+import { amount, energy, minorDigits } from "../../shared/format.ts";
 import { Split } from "../charts/split.tsx";
 import { type Fact, Facts, Figure, Legend, Section, supplyFacts, WhenLoaded } from "../components.tsx";
 import { isLost, type LiveProps } from "../live.ts";
@@ -64,7 +64,7 @@ export function Now({ live }: LiveProps): VNode {
 function Saving({ live, sums }: LiveProps & { readonly sums: PeriodSums }): VNode | null {
   if (!isKnown(sums)) return null;
   const texts = t.now.saving;
-  const money = moneyOf(sums, minorUnit());
+  const money = moneyOf(sums, minorDigits());
   const { toNeighbours = 0, fromNeighbours = 0 } = sums.energyWh;
 
   // The street's answer may have changed today. A real saving does not wait for a registration.
@@ -93,7 +93,7 @@ function Today({ live, sums }: LiveProps & { readonly sums: PeriodSums }): VNode
   const fact = (side: Side): Fact => [t.sides[side], energy(energyOf(sums, side))];
   return (
     <>
-      {!isUnpriced(live.home, sums) && <MoneyToday live={live} {...moneyOf(sums, minorUnit())} />}
+      {!isUnpriced(live.home, sums) && <MoneyToday live={live} {...moneyOf(sums, minorDigits())} />}
       <Facts facts={[generated, fact("used"), fact("given")]} />
       <Split shares={used} />
       <Legend shares={used} />

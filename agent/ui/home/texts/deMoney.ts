@@ -34,6 +34,7 @@ export const deMoney: typeof enMoney = {
     "beyond-rating": "Mehr, als Ihre Hauptsicherung zulässt",
     payment: "Zahlung",
     issued: "Gutschrift",
+    rounding: "Rundung",
   },
   total: "Summe",
   balance: "Aktueller Kontostand",

@@ -33,6 +33,7 @@ export const enMoney = {
     "beyond-rating": "More than your main fuse allows",
     payment: "Payment",
     issued: "Credit issued to you",
+    rounding: "Rounding",
   } as Readonly<Record<string, string>>,
   total: "Total",
   balance: "Current balance",

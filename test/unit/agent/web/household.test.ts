@@ -4,13 +4,7 @@ import * as assert from "uvu/assert";
 import { LruCache } from "../../../../agent/base/lruCache.ts";
 import { beginOf, boundariesOf, intervalFrom, startOf } from "../../../../agent/ui/home/calendar.ts";
 import { averagePrice, priceDay } from "../../../../agent/ui/home/dayPrices.ts";
-import {
-  isPartlyCompared,
-  mergeSums,
-  moneyOf,
-  roundPreservingTotal,
-  supplyShares,
-} from "../../../../agent/ui/home/sums.ts";
+import { isPartlyCompared, mergeSums, moneyOf, supplyShares } from "../../../../agent/ui/home/sums.ts";
 import { isLanAddress } from "../../../../agent/web/hosts.ts";
 import { powerOf } from "../../../../agent/web/live/power.ts";
 import { termsOf } from "../../../../agent/web/live/terms.ts";
@@ -63,10 +57,17 @@ test("a street in time-lapse begins at nine, and has 60 intervals until midnight
   assert.is(intervalFrom(street, Date.parse("2027-01-05T23:00Z")), firstInterval + 60);
 });
 
-test("a column adds up as printed, and money that was paid in is not earned", () => {
-  assert.equal(roundPreservingTotal([14_000, 14_500, 13_000, -1_000], 10_000), [10_000, 20_000, 10_000, 0]);
-  const { earned, paid, saved } = moneyOf({ ...NO_SUMS, coins: { sold: "9", fee: "-2", payment: "500" } });
-  assert.equal([earned, paid, saved], [9, 2, null]);
+test("each figure is rounded once, a list adds up as printed, and money that was paid in is not earned", () => {
+  const coins = { sold: "14000", "supplier-fed-in": "14000", fee: "-5000", payment: "500000" };
+  const { street, earned, paid, net, saved } = moneyOf({ ...NO_SUMS, coins }, 2);
+  assert.equal([earned, paid, net, saved], [30_000, 10_000, 20_000, null]);
+  assert.equal(Object.fromEntries(street), {
+    sold: 10_000,
+    "supplier-fed-in": 10_000,
+    fee: -10_000,
+    payment: 500_000,
+    rounding: 10_000,
+  });
 });
 
 test("the estimate for a home's own supplier counts as earned and paid, but stays out of the street's rows", () => {
@@ -75,7 +76,7 @@ test("the estimate for a home's own supplier counts as earned and paid, but stay
     coins: { bought: "-400000", "supplier-bought": "0", "supplier-fed-in": "0", correction: "0" },
     offLedger: { saved: "244000", directBought: "-960000", directFedIn: "80000", directLate: "-30000" },
   };
-  assert.equal(moneyOf(mergeSums([day, NO_SUMS, day]), 10_000), {
+  assert.equal(moneyOf(mergeSums([day, NO_SUMS, day]), 2), {
     street: [["bought", -800_000]],
     supplier: [
       ["supplier-fed-in", 160_000],
@@ -84,6 +85,7 @@ test("the estimate for a home's own supplier counts as earned and paid, but stay
     ],
     earned: 160_000,
     paid: 2_780_000,
+    net: -2_620_000,
     saved: 490_000,
     wouldSave: null,
   });
