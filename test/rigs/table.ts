@@ -85,7 +85,7 @@ export const RIGS: readonly RigRow[] = [
   },
   {
     name: "releases",
-    description: "runs this build and an earlier release in one street",
+    description: "runs this build and the previous release in one street",
     module: "rigs/releases/run.ts",
     needs: [],
     short: run("dist/edso.js --blocks 1"),
@@ -153,7 +153,7 @@ export const RIGS: readonly RigRow[] = [
   {
     name: "standstill-gateways",
     description:
-      "measures how four real gateways catch up after a standstill, also beside an earlier release",
+      "measures how four real gateways catch up after a standstill, also beside the previous release",
     module: "rigs/standstill/gateways/run.ts",
     needs: ["ip"],
     hasOwnNetwork: true,

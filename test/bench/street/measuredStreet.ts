@@ -17,7 +17,6 @@ import { DEFAULT_STREET, timeLapseOf } from "../../../agent/demo/street/street.t
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { GatewayProcess, type UnaskedEnd } from "../../rigs/chaos/gatewayProcess.ts";
 import { DEPENDENCIES, startHouseholdLine } from "../../rigs/chaos/simulatedMeters.ts";
-import { protocolVersionOfProgram } from "../../rigs/releases/steps.ts";
 import { OwnNetwork } from "../../support/processes/ownNetwork.ts";
 import type { Run } from "../targets/figure.ts";
 import { onSmallMachine, SMALL_MACHINE_ENV } from "../targets/smallMachine.ts";
@@ -75,7 +74,7 @@ export async function withStreet<Result>(
   plan: StreetPlan,
   use: (street: MeasuredStreet) => Promise<Result>,
 ): Promise<Result> {
-  const laidOut = await layOut(run.program, plan);
+  const laidOut = await layOut(plan);
   const network = plan.addressesOf === undefined ? await OwnNetwork.open() : null;
   const lines: SimulatedLine[] = [];
   const ends: string[] = [];
@@ -131,12 +130,10 @@ export function untilQuiet({ intervalMs }: MeasuredStreet): Promise<void> {
   return sleep(intervalMs - ((Date.now() + intervalMs / 10) % intervalMs) + 5);
 }
 
-async function layOut(program: string, plan: StreetPlan): Promise<Street> {
-  const protocolVersion = Math.max(1, await protocolVersionOfProgram(program));
+async function layOut(plan: StreetPlan): Promise<Street> {
   const startMs = plan.gateways * (START_MS.gateway + plan.gateways * START_MS.link);
   const street = {
     ...plan,
-    protocolVersion,
     seed: "42",
     mode: plan.mode ?? "islanded",
     plan: DEFAULT_STREET,

@@ -40,8 +40,6 @@ export class Home {
   readonly name: string;
   readonly data: string;
   readonly number: number;
-  /** True if the gateway runs a release that has no automatic connections. */
-  readonly isOlder: boolean;
   readonly #site: Site;
   readonly #command: readonly string[];
   readonly #settings: NodeJS.ProcessEnv;
@@ -49,14 +47,13 @@ export class Home {
   #phone!: Tab;
   #agent: EdsoProcess | null = null;
 
-  constructor(site: Site, number: number, program: string, isOlder: boolean) {
+  constructor(site: Site, number: number, program: string) {
     this.name = `elm-${number}`;
     this.data = join(site.directory, this.name);
     this.number = number;
-    this.isOlder = isOlder;
     this.#site = site;
     this.#command = [...site.lab.inside(number), process.execPath, program];
-    this.#settings = { ...TRUSTED_CLOCK, ...(!isOlder && { EDSO_BOOTSTRAP_NODES: BOOTSTRAP_NODE }) };
+    this.#settings = { ...TRUSTED_CLOCK, EDSO_BOOTSTRAP_NODES: BOOTSTRAP_NODE };
     mkdirSync(this.data);
   }
 
@@ -110,12 +107,12 @@ export class Home {
   }
 
   /** Creates an invitation, and returns its code. */
-  async invite({ name }: Home, address = ""): Promise<string> {
+  async invite({ name }: Home): Promise<string> {
     const phone = this.#phone;
     await does(
       phone,
       ["Name of the new home", name],
-      ["Public address of this home", address],
+      ["Public address of this home", ""],
       "Create invitation",
     );
     const code = await phone.page.locator(".invitation").textContent();

@@ -4,11 +4,11 @@
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { loadavg, tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { Chromium } from "../../support/browser/chromium.ts";
 import { buildProgram, PROGRAM, removeProgram } from "../chaos/program.ts";
 import { Lab } from "../homes/lab.ts";
-import { endOfRun, oneOf, positionalsOf, runRig, type Totals, UsageError } from "../rig.ts";
+import { endOfRun, oneOf, positionalsOf, runRig, type Totals } from "../rig.ts";
 import { shortenIntervals } from "../shortenIntervals.ts";
 import { Home, type Site } from "./home.ts";
 import { startInternet } from "./internet.ts";
@@ -16,20 +16,16 @@ import { SCENARIOS } from "./scenarios.ts";
 import { INTERVAL_SECONDS, Street } from "./street.ts";
 
 type Name = keyof typeof SCENARIOS;
-type Options = { readonly scenario: (typeof SCENARIOS)[Name]; readonly olderProgram: string };
+type Options = { readonly scenario: (typeof SCENARIOS)[Name] };
 
 const USAGE = `npm run rig -- auto-connect street
-npm run rig -- auto-connect symmetric
-npm run rig -- auto-connect mixed PROGRAM`;
+npm run rig -- auto-connect symmetric`;
 
 process.exitCode = await runRig({ name: "auto-connect", usage: USAGE, read, run });
 
 function read(args: readonly string[]): Options {
-  const [name = "street", program] = positionalsOf(args, 2);
-  const scenario = SCENARIOS[oneOf("scenario", name, Object.keys(SCENARIOS) as Name[])];
-  if (scenario.olderHomes > 0 !== (program !== undefined))
-    throw new UsageError("only `mixed` takes a program, the dist/edso.js of an earlier release");
-  return { scenario, olderProgram: resolve(program ?? "") };
+  const [name = "street"] = positionalsOf(args, 1);
+  return { scenario: SCENARIOS[oneOf("scenario", name, Object.keys(SCENARIOS) as Name[])] };
 }
 
 async function run(options: Options): Promise<Totals> {
@@ -57,11 +53,8 @@ async function run(options: Options): Promise<Totals> {
   }
 }
 
-async function runScenario({ scenario, olderProgram }: Options, site: Site): Promise<Totals> {
-  const homeOf = (number: number) => {
-    const isOlder = number > scenario.kinds.length - scenario.olderHomes;
-    return new Home(site, number, isOlder ? olderProgram : PROGRAM, isOlder);
-  };
+async function runScenario({ scenario }: Options, site: Site): Promise<Totals> {
+  const homeOf = (number: number) => new Home(site, number, PROGRAM);
   const founder = homeOf(1);
   const street = new Street([founder, ...scenario.kinds.slice(1).map((_, at) => homeOf(at + 2))], endOfRun());
 

@@ -6,14 +6,13 @@ import type { StatusView } from "../../../agent/api/status.ts";
 import { eventually } from "../../support/base/until.ts";
 import { PROGRAM } from "../chaos/program.ts";
 import { HomeProcess } from "../homes/process.ts";
-import type { Home, Site } from "./home.ts";
+import type { Site } from "./home.ts";
 import { cutOff } from "./internet.ts";
 import type { Street } from "./street.ts";
 
 export const SCENARIOS = {
-  street: { kinds: ["nat", "nat", "cgnat", "cgnat", "symmetric"], olderHomes: 0, run: usualStreet },
-  symmetric: { kinds: ["symmetric", "symmetric", "symmetric"], olderHomes: 0, run: symmetricStreet },
-  mixed: { kinds: ["open", "nat", "nat", "cgnat"], olderHomes: 2, run: mixedStreet },
+  street: { kinds: ["nat", "nat", "cgnat", "cgnat", "symmetric"], run: usualStreet },
+  symmetric: { kinds: ["symmetric", "symmetric", "symmetric"], run: symmetricStreet },
 } as const;
 
 /** The time within which a street must have its quorum back. */
@@ -80,23 +79,11 @@ async function symmetricStreet(street: Street, { lab, directory, stops }: Site):
   street.check(true, `without the relay, every home is told to use one after ${seconds} s`);
 }
 
-async function mixedStreet(street: Street, { lab }: Site): Promise<void> {
-  const [founder] = street.homes;
-  const older = street.homes.find(({ isOlder }) => isOlder);
-  const refusal = await older?.join(await founder.invite(older));
-  street.check(
-    /newer version/.test(refusal ?? ""),
-    `the older wizard says of a code without an address: ${refusal}`,
-  );
-
-  await inviteAll(street, ({ isOlder }) => (isOlder ? lab.publicHost(founder.number) : ""));
-}
-
 /** Lets the founder invite every other home, and waits until all take part. */
-async function inviteAll(street: Street, addressFor = (_: Home) => ""): Promise<void> {
+async function inviteAll(street: Street): Promise<void> {
   const [founder, ...invited] = street.homes;
   for (const home of invited) {
-    const code = await founder.invite(home, addressFor(home));
+    const code = await founder.invite(home);
     const sinceMs = Date.now();
     const refusal = await home.join(code);
     if (refusal !== null) throw new Error(`${home.name} cannot join: ${refusal}`);

@@ -1,4 +1,4 @@
-/** An earlier release bills a community's October. This build then bills November, which must continue those accounts. */
+/** The previous release bills a community's October. This build then bills November, which must continue those accounts. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
@@ -8,8 +8,6 @@ import { MEMBERS, sharedDays } from "../../support/accounts/communityWorld.ts";
 import { edaWorkbook } from "../../support/accounts/operatorFiles.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
-/** The first protocol version whose release has communities. */
-export const FIRST_WITH_COMMUNITIES = 6;
 const SETTINGS = "currency: EUR\nissuer: Oak Road Community\nbuyerPrice: 0.20\nsellerPrice: 0.10\n";
 /**
  * In each quarter hour, Anna buys 10.4 Wh and sells 35.4 Wh, and Ben buys 25 Wh. October has 2,980 quarter hours because
@@ -29,7 +27,7 @@ const NOVEMBER = [
 ];
 
 export function billCommunity(earlier: string): Promise<void> {
-  console.log("== the earlier release bills a community, which is updated and billed again");
+  console.log("== the previous release bills a community, which is updated and billed again");
   return withTemporaryDirectory(async (directory) => {
     const data = join(directory, "data");
     const billMonth = async (command: Command, from: string, to: string) => {

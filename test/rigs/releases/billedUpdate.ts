@@ -1,19 +1,16 @@
 /**
- * An earlier release founds and runs a street or a site. Its gateways are updated while power flows, it adopts the
- * newest protocol version, and its bills must agree with the simulated meters.
+ * The previous release founds and runs a street or a site. Its gateways are updated one at a time while power flows,
+ * and its bills must agree with the simulated meters.
  */
 import { copyFile, writeFile } from "node:fs/promises";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
-import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { freePorts } from "../../support/base/freePorts.ts";
 import { type CommandStreet, withCommandStreet } from "../../support/processes/commandStreet.ts";
 import { PROGRAM } from "../../support/processes/demoProcess.ts";
 import { type RewiredHome, RewiredStreet } from "../../support/processes/rewiredStreet.ts";
 import { sitePolicyText } from "../site/simulatedHouse.ts";
 
-/** The first protocol version whose release has sites. */
-export const FIRST_WITH_SITES = 4;
 const INTERVAL_S = 15;
 const START_WH = 100_000;
 /** The meters send kWh as 32-bit floats, so each register that a bill depends on may be read 1 Wh too low. */
@@ -28,12 +25,11 @@ const SITE_PRICES: Prices = { purchases: { local: 0.22, supplier: 0.32, late: 0.
 
 type Prices = Readonly<Record<"purchases" | "sales", Readonly<Record<string, number>>>>;
 
-/** A street or a site whose gateways run the earlier release. */
+/** A street or a site whose gateways run the previous release. */
 type Community = {
   readonly commands: CommandStreet;
   /** The first one issues the bills. */
   readonly gateways: readonly string[];
-  readonly adminKeys: string;
   /** Switches the generation and the loads on or off. */
   flow(isSunny: boolean, isUsing: boolean): Promise<unknown>;
   /** Returns the true energy of each load so far. */
@@ -49,7 +45,7 @@ type Counted = {
 };
 
 export function billStreet(earlier: string): Promise<void> {
-  console.log("== the earlier release founds a street, which is updated and billed");
+  console.log("== the previous release founds a street, which is updated and billed");
   return withCommandStreet(INTERVAL_S, async (commands) => {
     const street = new RewiredStreet(commands);
     commands.program = earlier;
@@ -64,7 +60,6 @@ export function billStreet(earlier: string): Promise<void> {
     const used = await updateWhileUsing({
       commands,
       gateways,
-      adminKeys: "~/admin",
       flow: (isSunny, isUsing) =>
         Promise.all([
           seller.flow({ 2: isSunny ? -9_000 : 0 }),
@@ -82,7 +77,7 @@ export function billStreet(earlier: string): Promise<void> {
 
 /** A site has no time lapse, so its meters show little power. They count 60 times as fast as real ones. */
 export function billSite(earlier: string): Promise<void> {
-  console.log("== the earlier release founds a site, which is updated and billed");
+  console.log("== the previous release founds a site, which is updated and billed");
   return withCommandStreet(INTERVAL_S, async (commands) => {
     const street = new RewiredStreet(commands);
     commands.program = earlier;
@@ -111,7 +106,6 @@ export function billSite(earlier: string): Promise<void> {
     const used = await updateWhileUsing({
       commands,
       gateways: ["site"],
-      adminKeys: "~/site/grid-admin",
       flow: (isSunny, isUsing) => {
         const solarW = isSunny ? -240 : 0;
         const flatW = isUsing ? 60 : 0;
@@ -130,7 +124,6 @@ export function billSite(earlier: string): Promise<void> {
 async function updateWhileUsing({
   commands,
   gateways,
-  adminKeys,
   flow,
   usedWh,
 }: Community): Promise<readonly Counted[]> {
@@ -148,21 +141,6 @@ async function updateWhileUsing({
     await commands.start(name);
     console.log(`${name} is updated, and the ledger has block ${await blocks(commands, first, 1)}`);
   }
-  await commands.until(first, async (agent) =>
-    (await agent.charter()).members.every(
-      ({ name, knows }) => !gateways.includes(name) || knows === NEWEST_PROTOCOL_VERSION,
-    ),
-  );
-  const { rules } = await commands.until(first, (agent) => agent.status());
-  if (rules?.inForce.edition !== NEWEST_PROTOCOL_VERSION) {
-    const said = await commands.run(`admin upgrade --admin-keys ${adminKeys} --yes --data ~/${first}`);
-    console.log(said.split("\n")[0]);
-  }
-  for (const name of gateways)
-    await commands.until(
-      name,
-      async (agent) => (await agent.status()).rules?.inForce.edition === NEWEST_PROTOCOL_VERSION,
-    );
   await during(2, true, true);
   await during(2, true, false);
   const sunnyWh = usedWh();

@@ -1,29 +1,28 @@
-/** Two builds share a street whose protocol version both support. Each must accept the blocks of the other. */
+/** Two builds share a street, and upgrade it to the newest protocol version. Each must accept the blocks of the other. */
 import * as assert from "uvu/assert";
 import type { StreetInfoView } from "../../../agent/api/streetInfo.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
+import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { type MixedStreet, WITNESS, withMixedStreet } from "./mixedStreet.ts";
-import { ALL, agree, LAST, updateTo } from "./steps.ts";
+import { ALL, agree, LAST, updateTo, upgradeByCommand } from "./steps.ts";
 
-/** The folder of test/released with the street of the latest release. */
+/** The folder of test/released with a street that has imported a bank file, and whose gateways all run. */
 const STORED_STREET = "c8f0e240";
-/** The protocol version of that street. */
-export const RELEASED_VERSION = 5;
 /** How often the rig swaps the builds before it gives up on seeing blocks from both. */
 const MOST_SWAPS = 2;
 
 /** Runs two gateways on each program until all four agree on `blocks` new blocks and both programs have proposed. */
 export function runSameVersion(earlier: string, today: string, blocks: number): Promise<void> {
-  console.log(
-    `== two gateways run the given release and two run this build, on protocol version ${RELEASED_VERSION}`,
-  );
+  console.log("== two gateways run the previous release, and two run this build");
   const programs = new Map<string, string>(
     ALL.map((name) => [name, name === "dep3" || name === LAST ? earlier : today]),
   );
   const use = async (street: MixedStreet) => {
     const waiting = new Set([earlier, today]);
-    await recordPayments(street, programs);
+    await street.block((await street.height()) + 1);
     await repeatImport(street);
+    await upgradeByCommand(street, "grid-admin");
+    await recordPayments(street, programs);
     for (let swaps = 0; ; swaps += 1) {
       for (const [name, count] of await proposersOf(street, await agree(street, blocks))) {
         console.log(`${name} proposed ${count} of them with ${programs.get(name)}`);
@@ -101,7 +100,7 @@ async function proposersOf(street: MixedStreet, heights: readonly number[]): Pro
   const counts = new Map<string, number>();
   for (const height of heights) {
     const { header } = await street.block(height, ALL);
-    assert.is(header.rules, RELEASED_VERSION);
+    assert.is(header.rules, NEWEST_PROTOCOL_VERSION);
     const name = names.get(header.dso);
     assert.ok(name, `block ${height} was proposed by a stranger`);
     counts.set(name, (counts.get(name) ?? 0) + 1);

@@ -68,15 +68,9 @@ export async function agree(street: MixedStreet, blocks: number, names = ALL): P
   return Array.from({ length: blocks }, (_, index) => from + 1 + index);
 }
 
-/** Returns the newest protocol version of a built program, or 0 for the first release, which does not state one. */
-export async function protocolVersionOfProgram(program: string): Promise<number> {
-  const text = await readFile(`${program}.parts`, "utf8").catch(() => readFile(program, "utf8"));
-  // Earlier releases call the constant `NEWEST_RULES`.
-  return Number(/NEWEST_(?:PROTOCOL_VERSION|RULES) ?= ?(\d+)/.exec(text)?.[1] ?? 0);
-}
-
 /** Schedules a protocol version once a quorum knows it, and waits for it to take effect. */
-export async function changeRules(street: MixedStreet, edition = NEWEST_PROTOCOL_VERSION): Promise<void> {
+export async function changeRules(street: MixedStreet): Promise<void> {
+  const edition = NEWEST_PROTOCOL_VERSION;
   const isReady = ({ members }: StreetInfoView) =>
     members.filter(({ knows }) => (knows ?? 0) >= edition).length >= 3;
   await street.ask(WITNESS, "charter", isReady);
@@ -87,18 +81,18 @@ export async function changeRules(street: MixedStreet, edition = NEWEST_PROTOCOL
 }
 
 /** Runs `edso admin upgrade` once every gateway states the newest version, and sees that version begin. */
-export async function upgradeByCommand(street: MixedStreet): Promise<void> {
+export async function upgradeByCommand(street: MixedStreet, admin = "grid-admin-2"): Promise<void> {
   const isReady = ({ members }: StreetInfoView) =>
     members.every(({ knows }) => knows === NEWEST_PROTOCOL_VERSION);
   const { height } = await street.ask(WITNESS, "charter", isReady);
-  const keys = ["--admin-keys", street.keysOf("grid-admin-2")];
+  const keys = ["--admin-keys", street.keysOf(admin)];
   const { exit, said } = await street.edso(["admin", "upgrade", "--yes", ...keys, ...street.data(WITNESS)]);
   assert.is(exit, 0, said);
   await begins(street, NEWEST_PROTOCOL_VERSION, height + 1);
 }
 
 /** Checks that a scheduled protocol version takes effect at some block, and not below the height `earliest`. */
-export async function begins(street: MixedStreet, edition: number, earliest: number): Promise<void> {
+async function begins(street: MixedStreet, edition: number, earliest: number): Promise<void> {
   const { rules } = await street.status(WITNESS, (status) => status.rules?.inForce.edition === edition);
   const from = rules?.inForce.fromHeight ?? 0;
   const last = await street.block(from - 1);
