@@ -11,8 +11,6 @@ export type CommandEntry = {
   readonly summary: string;
   /** Set for the few commands that `edso --help` lists. */
   readonly isMain?: true;
-  /** The name that the command had in an earlier release. It keeps working. */
-  readonly alias?: string;
   /** Set for a command that describes the other commands, which must then be loaded too. */
   readonly readsAllCommands?: true;
   /** Builds the command, without name and summary. The compiler checks that it gets the dependencies it uses. */

@@ -128,7 +128,6 @@ const MARKET: Rows = {
   },
   restriction: {
     summary: "buy from neighbours only by energy source or area",
-    alias: "condition",
     load: async (base) => (await import("./grid/restriction.ts")).restrictionCommand(base),
   },
   grid: {
@@ -200,7 +199,6 @@ const AUDIT: Rows = {
   },
   "street-info": {
     summary: "show the street's current members, keys and protocol version",
-    alias: "charter",
     load: async (base) => (await import("./gateway/streetInfo.ts")).streetInfoCommand(base),
   },
   evidence: {

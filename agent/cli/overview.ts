@@ -27,7 +27,7 @@ export function overviewText(columns = NARROW_COLUMNS): string {
   return wrapped(`${lines.join("\n")}\n`, columns);
 }
 
-/** Returns all commands with their earlier names, and the shared options. */
+/** Returns all commands and the shared options. */
 export function fullOverviewText(columns = NARROW_COLUMNS): string {
   const options = SHARED_OPTIONS.map(({ flag, says }) => [flag, says] as const);
   const parts = [
@@ -44,10 +44,7 @@ function commandSections(isFull: boolean): readonly Section[] {
     heading,
     items: commands
       .filter(({ isMain }) => isMain || isFull)
-      .flatMap(({ name, summary, alias }) => [
-        [name, summary] as const,
-        ...(alias === undefined ? [] : [[alias, `the earlier name of ${name}`] as const]),
-      ]),
+      .map(({ name, summary }) => [name, summary] as const),
   }));
   return sections.filter(({ items }) => items.length > 0);
 }

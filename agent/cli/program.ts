@@ -21,10 +21,9 @@ export async function createProgram(
   entries: readonly CommandEntry[] = COMMANDS,
   help = HELP,
 ): Promise<Command> {
-  const commands = entries.map(async ({ name, alias, summary, group, load }) =>
+  const commands = entries.map(async ({ name, summary, group, load }) =>
     (await load(dependencies))
       .name(name)
-      .aliases(alias === undefined ? [] : [alias])
       .description(summary)
       .helpGroup(group)
       .hook("preAction", () => assertRunsHere(name)),
@@ -53,7 +52,7 @@ async function programFor(words: readonly string[], dependencies: BaseDependenci
   if (words.length <= 1 && words.every((word) => OVERVIEW_WORDS.includes(word)))
     return overview(dependencies);
   const typed = (words[0] === "help" ? words[1] : words[0]) ?? "";
-  const named = COMMANDS.find(({ name, alias }) => name === typed || alias === typed);
+  const named = COMMANDS.find(({ name }) => name === typed);
   const entries = named === undefined || named.readsAllCommands ? COMMANDS : [named];
   return createProgram(dependencies, entries, { ...HELP, isFull: words.includes("--all") });
 }

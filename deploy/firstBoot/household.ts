@@ -95,7 +95,7 @@ export async function createHousehold(
   if (typeof port !== "string") return [{ ...port, line, what: USE_WIZARD }];
   const init = (wanted: readonly CardMeter[]) =>
     edso(owner, [
-      ...["init", "--finish", "--json", "--name", name, "--microgrid", "street"],
+      ...["init", "--finish", "--json", "--name", name, "--street", "street"],
       ...["--data", join(root, STATE), "--line", port],
       ...(rs485.baud === null ? [] : ["--baud", rs485.baud.value]),
       ...(rs485.parity === null ? [] : ["--parity", rs485.parity.value]),

@@ -35,11 +35,11 @@ test("are readable by founders and later members, and occur in no genesis, trans
       };
       for (const [index, name] of NAMES.entries())
         await edso(
-          `init --name ${name} --microgrid street --area planted-lane --data ${at(name)} --line ${at("none")} ` +
+          `init --name ${name} --street street --area planted-lane --data ${at(name)} --line ${at("none")} ` +
             `--meter grid:eastron-sdm630:1:PLANTED-${index} --listen /ip4/127.0.0.1/tcp/${4001 + index}`,
         );
       const admin = `--admin-keys ${at("admin")}`;
-      const genesis = `admin genesis ${at(first, "enrolment.cbor")} ${at(second, "enrolment.cbor")} ${admin} --microgrid street`;
+      const genesis = `admin genesis ${at(first, "enrolment.cbor")} ${at(second, "enrolment.cbor")} ${admin} --street street`;
       await edso(`${genesis} --out ${at("genesis.cbor")}`);
       await edso(`${genesis} --plain-names --out ${at("plain.cbor")}`);
       await edso(

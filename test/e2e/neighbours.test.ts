@@ -24,12 +24,12 @@ test.before(buildProgram);
 async function layOut(root: string, ports: readonly number[]): Promise<void> {
   for (const [index, name] of NAMES.entries()) {
     const meter = ["--line", join(root, "no-line"), "--meter", `grid:eastron-sdm630:1:7${index}`];
-    const place = ["--microgrid", "lab", "--listen", at(1, ports[index]), "--address", at(2, ports[index])];
+    const place = ["--street", "lab", "--listen", at(1, ports[index]), "--address", at(2, ports[index])];
     const made = await edso("init", "--name", name, "--data", join(root, name), ...meter, ...place);
     assert.is(made.code, 0, made.stderr);
   }
   const enrolments = NAMES.map((name) => join(root, name, "enrolment.cbor"));
-  const files = ["--microgrid", "lab", "--out", join(root, "genesis"), "--admin-keys", join(root, "admin")];
+  const files = ["--street", "lab", "--out", join(root, "genesis"), "--admin-keys", join(root, "admin")];
   const signed = await edso("admin", "genesis", ...enrolments, ...files, "--first-interval", NO_VOTES_BEFORE);
   assert.is(signed.code, 0, signed.stderr);
   for (const name of NAMES) await copyFile(join(root, "genesis"), join(root, name, "genesis.cbor"));

@@ -27,7 +27,7 @@ test("is refused by `edso start`, and leaves the ledger alone", () =>
     const first = join(directory, "first");
     const second = join(directory, "second");
     await copyFile(own, first);
-    const rules = ["--microgrid", "lab", "--mode", "islanded"];
+    const rules = ["--street", "lab", "--mode", "islanded"];
     const files = ["--out", second, "--admin-keys", join(directory, "admin"), join(data, "enrolment.cbor")];
     assert.is((await edso("admin", "genesis", ...rules, ...files)).code, 0);
     const gateway = startGateway(data);

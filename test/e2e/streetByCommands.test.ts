@@ -30,7 +30,7 @@ test("is found, confirmed and started, commits blocks, and serves each gateway's
         // No meter is needed: blocks are made without its readings.
         const meter = ["--line", join(root, "no-line"), "--meter", `grid:eastron-sdm630:1:${index}`];
         const listen = ["--listen", `/ip4/0.0.0.0/tcp/${4001 + index}`];
-        await edso("init", "--name", name, "--microgrid", "street", ...data(name), ...meter, ...listen);
+        await edso("init", "--name", name, "--street", "street", ...data(name), ...meter, ...listen);
         const page = network.start("page", "--port", String(8001 + index), ...data(name));
         running.push(page);
         await page.logged("page.listening");

@@ -36,7 +36,7 @@ test("the treasurer's restarted gateway warns of another home's meter while that
       await writeFile(street.path("acme.yaml"), DEFINITION);
       const address = `/ip4/127.0.0.1/tcp/${await freePorts(1)}`;
       await street.run(
-        `init --name oak-2 --microgrid street --data ~/oak-2 --line tcp://${meter} --meter grid:~/acme.yaml:1:7 --listen ${address} --address ${address}`,
+        `init --name oak-2 --street street --data ~/oak-2 --line tcp://${meter} --meter grid:~/acme.yaml:1:7 --listen ${address} --address ${address}`,
       );
       await street.found(HOMES);
       await Promise.all(HOMES.map((name) => street.start(name)));

@@ -1,4 +1,4 @@
-/** The command tree: commands, aliases, arguments, flags, their choices and defaults, and what may be left out. */
+/** The command tree: commands, arguments, flags, their choices and defaults, and what may be left out. */
 import type { Argument, Command, Option } from "commander";
 import { createProgram, run } from "../../agent/cli/program.ts";
 import type { CliDependencies } from "../../agent/cli/shared/dependencies.ts";
@@ -22,7 +22,6 @@ export async function commandPhrases(): Promise<Surface> {
   return Object.fromEntries(phrases);
 }
 
-/** An alias gets the phrases of its command, so a renamed command that keeps its old name as an alias passes. */
 export function treePhrases(command: Command, name: string): readonly Phrase[] {
   const { registeredArguments, options, commands } = command;
   // Commander has no public accessor for the subcommand that runs when none is named.
@@ -34,13 +33,9 @@ export function treePhrases(command: Command, name: string): readonly Phrase[] {
     [`least number of flags of ${name}`, String(options.filter(({ mandatory }) => mandatory).length)],
     ...registeredArguments.flatMap((argument, index) => argumentPhrases(argument, index + 1, name)),
     ...options.flatMap((option) => spellingsOf(option).flatMap((flag) => flagPhrases(option, flag, name))),
-    ...namesOf(byDefault).map((inner): Phrase => [`leaving out subcommand ${inner} of ${name}`, ""]),
-    ...commands.flatMap((inner) => namesOf(inner).flatMap((word) => treePhrases(inner, `${name} ${word}`))),
+    ...(byDefault ? [[`leaving out subcommand ${byDefault.name()} of ${name}`, ""] as const] : []),
+    ...commands.flatMap((inner) => treePhrases(inner, `${name} ${inner.name()}`)),
   ];
-}
-
-function namesOf(command: Command | undefined): readonly string[] {
-  return command === undefined ? [] : [command.name(), ...command.aliases()];
 }
 
 function spellingsOf({ long, short }: Option): readonly string[] {
@@ -64,7 +59,7 @@ function flagPhrases(option: Option, flag: string, name: string): readonly Phras
   const subject = `${flag} of ${name}`;
   // The promise is that a new street gets the newest protocol version, whichever number that has.
   const isNewest =
-    spellingsOf(option).includes("--rules") &&
+    spellingsOf(option).includes("--protocol-version") &&
     String(option.defaultValue) === String(NEWEST_PROTOCOL_VERSION);
   return [
     [`flag ${subject}`, whatFollows(option)],

@@ -77,7 +77,7 @@ async function askOfFiles(ask: Ask, run: Run, place: (name: string) => string, d
 async function askOfAdmin(ask: Ask, place: (name: string) => string): Promise<void> {
   for (const [index, name] of ["dep1", "dep2", "dep3", "dep4", "dep5"].entries()) {
     const meters = ["generation:eastron-sdm120:1:1:solar", "consumption:eastron-sdm630:2:2"];
-    const to = ["--name", name, "--microgrid", "new-street", "--data", place(name), "--line", "/dev/ttyUSB0"];
+    const to = ["--name", name, "--street", "new-street", "--data", place(name), "--line", "/dev/ttyUSB0"];
     const address = ["--address", `/ip4/192.0.2.${index + 1}/tcp/4001`];
     await ask(
       "init",
@@ -88,7 +88,7 @@ async function askOfAdmin(ask: Ask, place: (name: string) => string): Promise<vo
   }
   const enrolment = (name: string) => join(place(name), "enrolment.cbor");
   const keys = ["--admin-keys", place("admin")];
-  const genesis = ["--out", place("genesis.cbor"), ...keys, "--microgrid", "new-street"];
+  const genesis = ["--out", place("genesis.cbor"), ...keys, "--street", "new-street"];
   await ask("admin genesis", ...["dep1", "dep2", "dep3", "dep4"].map(enrolment), ...genesis);
   let sequence = 0;
   const change = (words: string, ...rest: readonly string[]) => {
@@ -100,7 +100,7 @@ async function askOfAdmin(ask: Ask, place: (name: string) => string): Promise<vo
   await change("admin rekey", "dep1", enrolment("dep5"));
   await change("admin revoke", "dep1");
   await change("admin reinstate", "dep1");
-  await change("admin issue", "--to", "dep1", "--coins", "5");
+  await change("admin issue", "--to", "dep1", "--amount", "5");
 }
 
 /**

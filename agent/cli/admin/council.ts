@@ -16,7 +16,6 @@ import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from ".
 
 export function majorityCommand(dependencies: CliDependencies): Command {
   const command = new Command("majority")
-    .alias("share")
     .description("enable member voting; this cannot be undone")
     .argument("<fraction>", MAJORITY_HELP)
     .option(...OPEN_FOR_OPTION);

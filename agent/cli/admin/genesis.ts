@@ -59,13 +59,13 @@ type GenesisFlags = RecordTermsFlags &
   PriceFlags & {
     readonly out: string;
     readonly adminKeys: string;
-    readonly microgrid: string;
+    readonly street: string;
     readonly intervalSeconds: string;
     readonly mode: GridMode;
     readonly termMax: string;
     readonly firstInterval: string;
     readonly timeLapse: string;
-    readonly rules: string;
+    readonly protocolVersion: string;
     readonly plainNames?: boolean;
     readonly regulator?: string;
     readonly policy?: readonly string[];
@@ -78,7 +78,7 @@ export function genesisCommand(dependencies: CliDependencies): Command {
     .argument("<enrolments...>", "enrolment.cbor of every member")
     .requiredOption("--out <file>", "genesis file to write")
     .requiredOption("--admin-keys <dir>", "the GridAdmin's keys; generated if missing")
-    .requiredOption("--street, --microgrid <id>", "name of the street")
+    .requiredOption("--street <id>", "name of the street")
     .option("--interval-seconds <s>", "length of an interval", "900")
     .addOption(
       new Option("--mode <mode>", "whether the street has a grid supplier; prompts in a terminal")
@@ -93,7 +93,7 @@ export function genesisCommand(dependencies: CliDependencies): Command {
       "1",
     )
     .option(
-      "--protocol-version, --rules <version>",
+      "--protocol-version <version>",
       "protocol version; use 1 if a gateway runs the first release",
       `${NEWEST_PROTOCOL_VERSION}`,
     )
@@ -119,16 +119,21 @@ async function signGenesis(
 ): Promise<void> {
   const timing = timingOf(flags, dependencies.nowMs());
   const terms = { ...timing, ...councilInGenesis(flags, timing.intervalMs), ...recordsInGenesis(flags) };
-  const protocolVersion = wholeNumber("--protocol-version", flags.rules, 1, NEWEST_PROTOCOL_VERSION);
+  const protocolVersion = wholeNumber(
+    "--protocol-version",
+    flags.protocolVersion,
+    1,
+    NEWEST_PROTOCOL_VERSION,
+  );
   refuseUnusablePrices(flags, protocolVersion);
   if (existsSync(flags.out)) throw new AppError("CLI_FILE_EXISTS", { path: flags.out });
-  const members = await readEnrolmentFiles(paths, flags.microgrid, dependencies.verify, protocolVersion);
+  const members = await readEnrolmentFiles(paths, flags.street, dependencies.verify, protocolVersion);
   const policies = await Promise.all(
     (flags.policy ?? []).map((path) => readSignedPolicy(path, terms, dependencies.nowMs())),
   );
   const street = {
     ...timing,
-    microgridId: flags.microgrid,
+    microgridId: flags.street,
     mode: flags.mode,
     isSite: false,
     protocolVersion,
@@ -137,7 +142,7 @@ async function signGenesis(
   const admin = await adminIdentity(flags.adminKeys, dependencies);
   const body: GenesisBody = {
     ...terms,
-    microgridId: flags.microgrid,
+    microgridId: flags.street,
     gridAdminKey: admin.publicKey,
     regulatorKey: regulatorKeyOf(flags, admin, dependencies),
     seed: Uint8Array.from(randomBytes(SEED_BYTES)),

@@ -21,7 +21,7 @@ import { instructionLines } from "../shared/terminal/instructionLines.ts";
 import { type AdminFlags, adminOf, type Decision, signDecision, withSigning } from "./signing.ts";
 
 export function instructionCommand(dependencies: CliDependencies): Command {
-  return withSigning(new Command("instruction").alias("word"))
+  return withSigning(new Command("instruction"))
     .description("forward a grid instruction of the Regulator or supplier")
     .argument(
       "<file>",

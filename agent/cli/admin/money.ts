@@ -18,7 +18,7 @@ import { coinsOption } from "../shared/options/values.ts";
 import { termLines } from "../shared/prices/tariffLines.ts";
 import { type AdminFlags, adminOf, type Decision, memberOf, signDecision, withSigning } from "./signing.ts";
 
-type IssueFlags = AdminFlags & { readonly to: string; readonly coins: string };
+type IssueFlags = AdminFlags & { readonly to: string; readonly amount: string };
 
 const OUTCOME = "check the result with `edso policy show` and `edso accounts`";
 
@@ -33,7 +33,7 @@ export function issueCommand(dependencies: CliDependencies): Command {
   const command = new Command("issue")
     .description("credit an amount to a member's account without a payment")
     .requiredOption("--to <member>", "name or address")
-    .requiredOption("--amount, --coins <amount>", "amount in the street's currency, such as 25.50");
+    .requiredOption("--amount <amount>", "amount in the street's currency, such as 25.50");
   return withSigning(command).action((flags: IssueFlags) => issue(flags, dependencies));
 }
 
@@ -88,7 +88,7 @@ export function policyDecision({ context }: Signing, policy: Policy, content: De
 }
 
 async function issue(flags: IssueFlags, dependencies: CliDependencies): Promise<void> {
-  const amount = coinsOption("--amount", flags.coins, { least: 1n });
+  const amount = coinsOption("--amount", flags.amount, { least: 1n });
   const signing = await adminOf(flags, dependencies);
   const { currency } = signing.charter;
   const to = memberOf(signing.charter, flags.to);

@@ -33,7 +33,7 @@ type Flags = AdminFlags & {
   readonly paidIn?: string;
   readonly paidOut?: string;
   readonly reason: string;
-  readonly booksBack?: string;
+  readonly reverses?: string;
 };
 
 const GROUP_DIGITS = 3;
@@ -45,7 +45,7 @@ export function paymentCommand(dependencies: CliDependencies): Command {
     .addOption(new Option("--paid-in <amount>", "amount received; credits the account").conflicts("paidOut"))
     .option("--paid-out <amount>", "amount paid out; debits the account")
     .requiredOption("--reason <text>", "description; permanently visible to every member")
-    .option("--reverses, --books-back <sequence>", "number of the payment to reverse");
+    .option("--reverses <sequence>", "number of the payment to reverse");
   return withSigning(command).action((flags: Flags) => pay(flags, dependencies));
 }
 
@@ -53,9 +53,9 @@ async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
   const amount = amountOf(flags);
   const reason = reasonOf(flags);
   const booksBack =
-    flags.booksBack === undefined
+    flags.reverses === undefined
       ? null
-      : wholeNumber("--reverses", flags.booksBack, 1, Number.MAX_SAFE_INTEGER);
+      : wholeNumber("--reverses", flags.reverses, 1, Number.MAX_SAFE_INTEGER);
   const signing = await adminOf(flags, dependencies);
   const currency = signing.charter.currency ?? null;
   for (const text of [...checkGrouping(flags, amount, currency), ...fractionWarnings(amount, currency)])

@@ -10,7 +10,6 @@ type Flags = AdminFlags & { readonly fromHeight: string };
 
 export function protocolVersionCommand(dependencies: CliDependencies): Command {
   const command = new Command("protocol-version")
-    .alias("rules")
     .description("schedule a newer protocol version")
     .argument(
       "<version>",

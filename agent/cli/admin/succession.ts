@@ -45,7 +45,7 @@ export function successionCommands(dependencies: CliDependencies): readonly Comm
         const signing = await adminOf(flags, dependencies, "successor");
         await signOwn(signing, "take-over", signing.admin.publicKey);
       }),
-    withSigning(new Command("succession").alias("deed"))
+    withSigning(new Command("succession"))
       .description("forward the Regulator's key succession statement")
       .argument("<file>", "file from `edso regulator successor` or `edso regulator take-over`")
       .action(async (path: string, flags: AdminFlags) => {

@@ -165,7 +165,6 @@ function newKeys(propose: Propose, { verify }: CliDependencies): readonly Comman
 
 function majority(propose: Propose): Command {
   return memberVoteCommand("majority", "change the required majority")
-    .alias("share")
     .argument("<fraction>", MAJORITY_HELP)
     .option(OPEN_FOR_OPTION[0], "how long a proposal stays open, such as 36h (default: unchanged)")
     .action((typed: string, flags: MemberVoteFlags & CouncilFlags) =>

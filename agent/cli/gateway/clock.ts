@@ -21,7 +21,7 @@ const MAX_OFFSET_MS = 10_000;
 const EXAMPLE = "2026-03-14T09:30:00+01:00";
 
 export function clockCommand(dependencies: CliDependencies): Command {
-  const confirm = withGateway(new Command("confirm").alias("vouch"))
+  const confirm = withGateway(new Command("confirm"))
     .description("confirm the time without a time server, or after a jump")
     .requiredOption("--time <instant>", `current time from your own watch, such as ${EXAMPLE}`)
     .option("--json", "print the result as JSON")

@@ -35,7 +35,7 @@ import { readMeterSpec } from "./meterOption.ts";
 
 type InitFlags = {
   readonly name: string;
-  readonly microgrid?: string;
+  readonly street?: string;
   readonly data: string;
   readonly lineOptions: readonly LineOption[];
   readonly telegramLine?: string;
@@ -52,7 +52,7 @@ type InitFlags = {
 export function initCommand(dependencies: MeterDependencies): Command {
   const command = new Command()
     .requiredOption("--name <name>", "name of this gateway, unique in the street")
-    .option("--street, --microgrid <id>", "street to join (default: the street that confirms its setup code)")
+    .option("--street <id>", "street to join (default: the street that confirms its setup code)")
     .requiredOption("--data <dir>", "data directory to create");
   const lineOptions = withLineOptions(command);
   return command
@@ -92,7 +92,7 @@ async function initGateway(flags: InitFlags, dependencies: MeterDependencies): P
     ? planOf(await withPublicAddress({ ...flags, openPort }, dependencies), dependencies)
     : closed;
   const made = await createGatewayFiles(plan, dependencies, flags.finish === true ? "finish" : "refuse");
-  const next = flags.microgrid === undefined ? nextByCode(plan.directory) : nextByFiles(plan.directory, made);
+  const next = flags.street === undefined ? nextByCode(plan.directory) : nextByFiles(plan.directory, made);
   const ownerCode = await new OwnerFiles(plan.directory, randomBytes).firstCode();
   const warning = serialWarnings(flags, plan) + next.warning;
   printGateway({ ...made, ownerCode }, { ...next, warning }, flags.json === true, dependencies);
@@ -155,7 +155,7 @@ export function checkAddresses(addresses: readonly string[]): void {
 
 /** Validates all options and returns the plan, so that nothing is created from invalid input. */
 function planOf(flags: InitFlags, dependencies: MeterDependencies): GatewayPlan {
-  const { microgrid: microgridId = DEFAULT_STREET_NAME, area } = flags;
+  const { street: microgridId = DEFAULT_STREET_NAME, area } = flags;
   const lines = linesOf(flags.lineOptions, flags.telegramLine);
   const wanted = {
     name: flags.name,

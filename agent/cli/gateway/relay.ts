@@ -40,7 +40,7 @@ export function relayCommand(dependencies: CliDependencies): Command {
       collect,
     )
     .option(
-      "--street-info, --charter <file>",
+      "--street-info <file>",
       "street info, needed if the GridAdmin's successor signed an admission; repeat for each",
       collect,
     )

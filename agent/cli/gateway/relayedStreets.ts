@@ -16,7 +16,7 @@ import { TRANSACTION_FILE } from "../shared/terminal/files.ts";
 /** Paths of the files that describe changes since a genesis. */
 export type StreetFiles = {
   readonly admitted?: readonly string[];
-  readonly charter?: readonly string[];
+  readonly streetInfo?: readonly string[];
   readonly enrolled?: readonly string[];
 };
 
@@ -30,13 +30,13 @@ type Admin = { readonly street: LedgerContext; readonly key: Uint8Array };
  */
 export async function readStreets(
   genesisFiles: readonly string[],
-  { admitted = [], charter = [], enrolled = [] }: StreetFiles,
+  { admitted = [], streetInfo = [], enrolled = [] }: StreetFiles,
   verify: Verify,
 ): Promise<readonly RelayedStreet[]> {
   const streets = await Promise.all(genesisFiles.map((path) => readGenesisFile(path, verify)));
   const admins = [
     ...streets.map((street) => ({ street, key: street.genesis.gridAdminKey })),
-    ...(await Promise.all(charter.map((path) => readSuccessor(path, streets)))),
+    ...(await Promise.all(streetInfo.map((path) => readSuccessor(path, streets)))),
   ];
   const later = await Promise.all([
     ...admitted.map((path) => readAdmission(path, admins, verify)),

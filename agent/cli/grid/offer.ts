@@ -22,7 +22,7 @@ type OfferFlags = DeviceFlags &
   PeriodFlags & {
     readonly wh: string;
     readonly price: string;
-    readonly least?: string;
+    readonly minimum?: string;
     readonly total?: string;
   };
 
@@ -51,7 +51,7 @@ function placeOfferCommand(action: DeviceAction, dependencies: BaseDependencies)
     .requiredOption("--wh <wh>", "maximum Wh per interval")
     .requiredOption("--price <price>", "price per kWh, with up to six decimals")
     .option(
-      "--minimum, --least <wh>",
+      "--minimum <wh>",
       "minimum Wh per interval, such as a generator's shortest run (default: no minimum)",
     )
     .option("--total <wh>", "maximum Wh over all intervals (default: no limit)")
@@ -64,7 +64,7 @@ function placeOfferCommand(action: DeviceAction, dependencies: BaseDependencies)
     const offer = {
       ...deviceOf(action, flags),
       wh: energy("--wh", flags.wh),
-      ...(flags.least !== undefined && { leastWh: energy("--minimum", flags.least) }),
+      ...(flags.minimum !== undefined && { leastWh: energy("--minimum", flags.minimum) }),
       totalWh: flags.total === undefined ? null : energy("--total", flags.total),
       price: `${coinsOption("--price", flags.price, { least: -MAX_PRICE, most: MAX_PRICE })}`,
     };

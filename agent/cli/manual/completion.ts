@@ -5,7 +5,6 @@
 import { Argument, Command, type Option } from "commander";
 import type { BaseDependencies } from "../shared/dependencies.ts";
 import { commandTree, type Described } from "../shared/manual/commandTree.ts";
-import { preferredFlag } from "../shared/options/sharedOptions.ts";
 
 type Word = readonly [word: string, says: string];
 
@@ -60,7 +59,7 @@ function choice(tree: readonly Described[], write: (word: Word) => string): stri
       ),
     arm(
       `${quoted(`${one.path},`)}*,-*`,
-      one.options.map((option) => [preferredFlag(option), option.description]),
+      one.options.map((option) => [`--${option.name()}`, option.description]),
     ),
     arm(`${quoted(`${one.path},`)}*`, wordsOf(one)),
   ]);
@@ -79,8 +78,7 @@ function fish(tree: readonly Described[]): string {
     return [
       ...wordsOf(one).map(([word, says]) => `${complete} -f -a ${word} -d ${quoted(says)}`),
       ...one.options.map(
-        (option) =>
-          `${complete} -l ${preferredFlag(option).slice(2)}${value(option)} -d ${quoted(option.description)}`,
+        (option) => `${complete} -l ${option.name()}${value(option)} -d ${quoted(option.description)}`,
       ),
     ];
   });

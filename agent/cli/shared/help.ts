@@ -1,13 +1,11 @@
 /** Lays out the help of a command, with its examples. */
 import { type Command, Help, type HelpConfiguration } from "commander";
 import type { Example } from "./manual/examples.ts";
-import { isShared, preferredFlag } from "./options/sharedOptions.ts";
+import { isShared } from "./options/sharedOptions.ts";
 import { NARROW_COLUMNS, wrapped } from "./terminal/text.ts";
 
 /** A longer option gets a line of its own, so that the descriptions keep a readable width. */
 const MAX_TERM_COLUMNS = 26;
-/** Commands that keep working, although another command has replaced them. */
-const EARLIER_COMMANDS = ["edso site pay"];
 
 /** The parts of the help that a program supplies. */
 export type HelpTexts = {
@@ -15,7 +13,7 @@ export type HelpTexts = {
   readonly overview: (columns: number) => string;
   /** The examples of a command, given by its full name. */
   readonly examples: (path: string) => readonly Example[];
-  /** Whether the help of a command also explains the shared options, and gives the earlier names. */
+  /** Whether the help of a command also explains the shared options. */
   readonly isFull: boolean;
 };
 
@@ -25,7 +23,6 @@ export function helpLayout(
   columns = NARROW_COLUMNS,
 ): HelpConfiguration {
   return {
-    // Lists show only the current name of a command. Its own full help also shows its alias.
     subcommandTerm: (command) => command.name(),
     formatItem: (term, termWidth, description) => helpItem(term, termWidth, description, columns),
     formatHelp: (command, help) => {
@@ -37,14 +34,12 @@ export function helpLayout(
   };
 }
 
-/** Explains only a command's own options, and uses only the current names. */
+/** Explains only a command's own options. */
 function shortHelp(command: Command, help: Help): string {
-  const shared = command.options.filter(isShared).map(preferredFlag);
+  const shared = command.options.filter(isShared).map(({ long }) => long);
   const short: Help = Object.assign(Object.create(help), {
     commandUsage: () => `${pathOf(command)} ${command.usage()}`,
-    optionTerm: ({ flags }) => withoutEarlierName(flags),
     visibleOptions: () => help.visibleOptions(command).filter((option) => !isShared(option)),
-    visibleCommands: () => command.commands.filter((inner) => !EARLIER_COMMANDS.includes(pathOf(inner))),
   } satisfies HelpConfiguration);
   const text = Help.prototype.formatHelp.call(short, command, short);
   if (shared.length === 0) return text;
@@ -54,23 +49,15 @@ function shortHelp(command: Command, help: Help): string {
 /** Returns how a command is called, on one line: its subcommands, or else its arguments and its own options. */
 export function usageLine(command: Command): string {
   const help = new Help();
-  const inner = command.commands.filter((one) => !EARLIER_COMMANDS.includes(pathOf(one)));
   const words = command.registeredArguments.map((one) =>
     one.required ? `<${one.name()}>` : `[${one.name()}]`,
   );
   const options = help
     .visibleOptions(command)
     .filter((option) => !isShared(option) && option.long !== "--help")
-    .map(({ flags, mandatory }) => {
-      const term = withoutEarlierName(flags);
-      return mandatory ? term : `[${term}]`;
-    });
-  const choice = inner.length === 0 ? [] : [inner.map((one) => one.name()).join("|")];
+    .map(({ flags, mandatory }) => (mandatory ? flags : `[${flags}]`));
+  const choice = command.commands.length === 0 ? [] : [command.commands.map((one) => one.name()).join("|")];
   return [pathOf(command), ...choice, ...words, ...options].join(" ");
-}
-
-function withoutEarlierName(flags: string): string {
-  return flags.replace(/^(--[\w-]+), --[\w-]+/, "$1");
 }
 
 /** Returns a term with its description in a second column. */

@@ -34,7 +34,7 @@ import { textTable } from "../shared/terminal/text.ts";
 
 export function disconnectionsCommand(dependencies: CliDependencies): Command {
   return withAgentOptions(
-    new Command("disconnections").alias("cuts"),
+    new Command("disconnections"),
     "list low-credit, warned, disconnected and protected flats",
   ).action(async (flags: AgentFlags) => {
     const agent = agentOf(flags, dependencies);
@@ -53,7 +53,6 @@ export function disconnectionsCommand(dependencies: CliDependencies): Command {
 
 export function disconnectCommand(dependencies: CliDependencies): Command {
   return accountsSubcommand("disconnect", "approve disconnecting a flat after its notice period")
-    .alias("cut")
     .argument("<flat>", "name of the flat")
     .option("--lift", "reconnect the flat immediately and restart its notice period")
     .action((flat: string, flags: AccountsFlags & { readonly lift?: boolean }) =>

@@ -68,7 +68,7 @@ const ADMIN_KEY = "the GridAdmin's key";
 
 export function createStreetCommand(dependencies: BaseDependencies): Command {
   const command = withStreetCommandOptions(
-    new Command("create").alias("begin"),
+    new Command("create"),
     "create the street with all confirmed neighbours",
   )
     .requiredOption("--street <id>", "name of the street, as given to `edso street confirm`")

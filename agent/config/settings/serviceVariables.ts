@@ -15,6 +15,3 @@ export const SERVICE_VARIABLES: readonly string[] = [
   "EDSO_REGION_METRICS_LISTEN",
   "EDSO_REGION_LOG_LEVEL",
 ];
-
-/** The former names of the first two, which the service's commands still read. They are also settings of a gateway. */
-export const FORMER_SERVICE_VARIABLES: readonly string[] = ["EDSO_REGION_URL", "EDSO_REGION_CA_FILE"];

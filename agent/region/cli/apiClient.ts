@@ -2,7 +2,6 @@
 import { X509Certificate } from "node:crypto";
 import type { Command } from "commander";
 import { usageError } from "../../app/failures/appError.ts";
-import { wrapped } from "../../cli/shared/terminal/text.ts";
 import { codeText } from "../../codes/codes.ts";
 import { AgentError } from "../../core/errors.ts";
 import { readInputFile } from "../../files/inputFile.ts";
@@ -16,8 +15,6 @@ import type { Incoming, Outgoing, Send } from "./send.ts";
 const MAX_TOKEN_FILE_BYTES = 1_024;
 /** The bundle of all public certificate authorities has about 220 kB. */
 const MAX_CA_FILE_BYTES = 2 ** 20;
-const FORMER_VARIABLE =
-  "edso: warning: set EDSO_REGION_API_URL instead of EDSO_REGION_URL, which also makes a gateway that is started from this shell upload\n";
 
 /** The options that {@link withApiOptions} adds. */
 export type ApiFlags = {
@@ -63,17 +60,15 @@ export function withApiOptions(command: Command, { needsToken = true } = {}): Co
  */
 export async function apiClient(
   flags: ApiFlags,
-  { env, send, terminal }: Pick<RegionDependencies, "env" | "send" | "terminal">,
+  { env, send }: Pick<RegionDependencies, "env" | "send">,
   { needsToken = true } = {},
 ): Promise<ApiClient> {
-  const base = baseOf(flags.url ?? (env.EDSO_REGION_API_URL || env.EDSO_REGION_URL || ""));
-  if (flags.url === undefined && !env.EDSO_REGION_API_URL && terminal.isAttended && flags.json !== true)
-    terminal.error(wrapped(FORMER_VARIABLE, terminal.columns));
+  const base = baseOf(flags.url ?? env.EDSO_REGION_API_URL ?? "");
   const tokenFile = flags.tokenFile ?? (env.EDSO_REGION_TOKEN_FILE || undefined);
   const headers = needsToken
     ? { authorization: `Bearer ${await tokenOf(tokenFile, env.EDSO_REGION_TOKEN)}` }
     : {};
-  const caFile = flags.caFile ?? (env.EDSO_REGION_API_CA_FILE || env.EDSO_REGION_CA_FILE || undefined);
+  const caFile = flags.caFile ?? (env.EDSO_REGION_API_CA_FILE || undefined);
   const ca = caFile === undefined ? undefined : await authoritiesIn(caFile);
   return clientOf(`${base}/api/v1`, (outgoing) =>
     send({ ...outgoing, ca, headers: { ...outgoing.headers, ...headers } }),

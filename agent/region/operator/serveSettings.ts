@@ -6,7 +6,7 @@ import type { Command } from "commander";
 import { isLogLevel, LOG_LEVELS, type LogLevel } from "../../adapters/log/logLevel.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { Environment } from "../../config/settings/environment.ts";
-import { FORMER_SERVICE_VARIABLES, SERVICE_VARIABLES } from "../../config/settings/serviceVariables.ts";
+import { SERVICE_VARIABLES } from "../../config/settings/serviceVariables.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { decodeText } from "../../files/textEncoding.ts";
 import { isLoopback, networksOf } from "../http/connection.ts";
@@ -73,8 +73,7 @@ export function serveSettings(flags: ServeFlags, env: Environment): ServeSetting
 
 /** Returns the variables with the service's prefix that nothing reads. Kubernetes sets some, so they are no error. */
 export function unknownVariables(env: Environment): readonly string[] {
-  const known = [...SERVICE_VARIABLES, ...FORMER_SERVICE_VARIABLES];
-  return Object.keys(env).filter((name) => /^EDSO_REGION_/i.test(name) && !known.includes(name));
+  return Object.keys(env).filter((name) => /^EDSO_REGION_/i.test(name) && !SERVICE_VARIABLES.includes(name));
 }
 
 /**

@@ -12,7 +12,7 @@ import { testEnrolment } from "../../support/ledger/chainBuilder.ts";
 import { keyOf } from "../../support/ledger/governedChain.ts";
 
 const test = suite("the commands of the authorities");
-const NOW = ["--charter", "charter"];
+const NOW = ["--street-info", "charter"];
 
 test("a street adopts protocol version 2, names successors, loses both keys, and continues", () =>
   withOffice({ rules: 1 }, async ({ ask, sign, admin, settle }) => {
@@ -21,11 +21,14 @@ test("a street adopts protocol version 2, names successors, loses both keys, and
       (await ask("submit", (await naming()).written)).error,
       "upgrade the street to that version first",
     );
-    await settle(admin("grid-admin", "rules", "2", "--from-height", "1"));
-    assert.match((await ask("charter")).out, /version 2 since height.*successor +none: if this key is lost/s);
+    await settle(admin("grid-admin", "protocol-version", "2", "--from-height", "1"));
+    assert.match(
+      (await ask("street-info")).out,
+      /version 2 since height.*successor +none: if this key is lost/s,
+    );
     await settle(naming());
     const named = await sign("regulator", "successor", toHex(keyOf("deputy")), "--keys", keys("regulator"));
-    await settle(admin("grid-admin", "deed", named.written));
+    await settle(admin("grid-admin", "succession", named.written));
 
     assert.match(
       (await admin("heir", "take-over")).error,
@@ -33,7 +36,7 @@ test("a street adopts protocol version 2, names successors, loses both keys, and
     );
     await settle(admin("heir", "take-over", ...NOW));
     assert.match(
-      (await admin("heir", "deed", named.written, ...NOW)).error,
+      (await admin("heir", "succession", named.written, ...NOW)).error,
       /for transaction 3, not 5.*DEED_REFUSED/s,
     );
     assert.match(
@@ -41,17 +44,17 @@ test("a street adopts protocol version 2, names successors, loses both keys, and
       "REGULATOR_KEYS_OTHER",
     );
     const taken = await sign("regulator", "take-over", "--keys", keys("deputy"), ...NOW);
-    await settle(admin("heir", "deed", taken.written, ...NOW));
+    await settle(admin("heir", "succession", taken.written, ...NOW));
     assert.is((await ask("policy", "show", "--json")).json().regulator, toHex(keyOf("deputy")));
 
-    const issue = ["issue", "--to", "dep1", "--coins", "5"];
+    const issue = ["issue", "--to", "dep1", "--amount", "5"];
     assert.match(
       (await ask("submit", (await admin("grid-admin", ...issue)).written)).error,
       "not signed with the GridAdmin's current key",
     );
     await settle(admin("heir", ...issue, ...NOW));
     assert.match((await ask("accounts")).out, "credits add up to 5.000000 units");
-    const back = await admin("heir", "rules", "1", "--from-height", "1", ...NOW);
+    const back = await admin("heir", "protocol-version", "1", "--from-height", "1", ...NOW);
     assert.match((await ask("submit", back.written)).error, "RULES_NOT_NEWER");
   }));
 
@@ -71,7 +74,7 @@ test("a name refers to its current holder, and a transaction is shown as text be
     );
     for (const words of [
       ["revoke", "dep4"],
-      ["issue", "--to", "dep4", "--coins", "1"],
+      ["issue", "--to", "dep4", "--amount", "1"],
     ]) {
       const { error } = await ask("submit", (await admin("grid-admin", ...words)).written);
       assert.match(
@@ -80,7 +83,7 @@ test("a name refers to its current holder, and a transaction is shown as text be
       );
     }
     assert.match(await settle(admin("grid-admin", "revoke", "dep4", ...NOW)), `dep4 (${address})`);
-    assert.not.match((await ask("charter")).out, "dep4");
+    assert.not.match((await ask("street-info")).out, "dep4");
   }));
 
 test("street info is read however a shell saved it, and another file or a mistyped key is refused with the reason", () =>
@@ -92,7 +95,7 @@ test("street info is read however a shell saved it, and another file or a mistyp
     const text = await readFile(file("charter"), "utf8");
     const withCharter = async (saved: string | Buffer) => {
       await writeFile(file("saved"), saved);
-      return (await admin("grid-admin", "reinstate", "dep1", "--charter", file("saved"))).error;
+      return (await admin("grid-admin", "reinstate", "dep1", "--street-info", file("saved"))).error;
     };
     for (const encoding of ["utf8", "utf16le"] as const)
       assert.is(await withCharter(Buffer.from(`\ufeff${text}\r\n`, encoding)), "");
@@ -113,7 +116,7 @@ test("the text of a refused enrolment cannot send control characters to the term
       "genesis",
       file("a"),
       file("b"),
-      "--microgrid",
+      "--street",
       "test-street",
       "--admin-keys",
       file("keys"),
@@ -143,7 +146,7 @@ test("keys, key succession statements and signed transactions are printed as JSO
         "issue",
         "--to",
         "dep1",
-        "--coins",
+        "--amount",
         "5",
         "--json",
       ),

@@ -16,7 +16,7 @@ import { keys, withOffice } from "../../support/commands/office.ts";
 import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
 
 const test = suite("closing an open gap");
-const NOW = ["--charter", "charter"];
+const NOW = ["--street-info", "charter"];
 const OPEN = /energy is not yet settled from \S+Z to \S+Z/;
 
 test("a home that switched its gateway off is shown to the signers, and pays from its closing registers", () =>
@@ -30,12 +30,12 @@ test("a home that switched its gateway off is shown to the signers, and pays fro
       await street.pass(4, {});
       assert.match((await admin("grid-admin", "revoke", "dep4")).out, "open gaps  unknown");
       assert.match((await admin("grid-admin", "revoke", "dep4", ...NOW)).out, OPEN);
-      assert.match((await ask("charter")).out, OPEN);
+      assert.match((await ask("street-info")).out, OPEN);
       assert.match((await close()).error, "the genesis has no information about gaps");
       assert.match((await close(...NOW)).error, "add --meter");
       assert.match((await close("--meter", "12.5", ...NOW)).error, "SERIAL=KWH");
 
-      await settle(admin("grid-admin", "share", "2/3"));
+      await settle(admin("grid-admin", "majority", "2/3"));
       assert.match((await ask("vote", "propose", "revoke", "dep4")).error, OPEN);
       await street.pass(2, {});
       assert.match((await ask("vote", "list")).out, OPEN);

@@ -35,7 +35,7 @@ async function word({ ask, file, admin }: Office, party: string, ...args: readon
     ),
     "",
   );
-  return admin("grid-admin", "word", out);
+  return admin("grid-admin", "instruction", out);
 }
 
 /** Returns the explanation of the statement's last line that contains `words`. */
@@ -55,15 +55,15 @@ test("a supplier states its deficit, the Regulator requests feed-in, and the str
     await writeFile(file("call.csv"), `from,to,wh,price\n${span},900,0.35\n`);
     await writeFile(file("large.csv"), `from,to,wh,price\n${span},900000,0.35\n`);
     assert.match(
-      (await ask("offer", "run", "--fuel", "solar", "--wh", "650", "--least", "20", "--price", "0.3")).out,
+      (await ask("offer", "run", "--fuel", "solar", "--wh", "650", "--minimum", "20", "--price", "0.3")).out,
       "from 20 up to 650 Wh per interval at 0.30 units per kWh or more",
     );
     await settle(word(office, "regulator", "supplier", toHex(keyOf("supplier"))));
-    const large = await word(office, "regulator", "call", file("large.csv"));
+    const large = await word(office, "regulator", "request-feed-in", file("large.csv"));
     assert.match((await ask("submit", large.written)).error, /CALL_TOO_LARGE.*carry 5500 Wh/s);
     await settle(word(office, "supplier", "state", file("supply.csv")));
     assert.match(
-      await settle(word(office, "regulator", "call", file("call.csv"))),
+      await settle(word(office, "regulator", "request-feed-in", file("call.csv"))),
       "requests a feed-in of 1800 Wh over 2 intervals",
     );
     assert.match(
@@ -97,7 +97,7 @@ test("the supplier covers what a source restriction leaves unmet, and the statem
   withOffice(STREET, async (office) => {
     const { street, ask, read } = office;
     assert.match(
-      (await ask("condition", "set", "--fuel", "Wind, hydro", "--area", "street")).out,
+      (await ask("restriction", "set", "--fuel", "Wind, hydro", "--area", "street")).out,
       "only wind and hydro from street",
     );
     await street.pass(5, { dep1: [0, 300], dep2: [500, 0] });
@@ -107,7 +107,7 @@ test("the supplier covers what a source restriction leaves unmet, and the statem
     );
     assert.match((await read("statement", "--json")).out, '"isRestOfCondition":true');
     assert.match((await ask("policy", "show")).out, "the market follows this target");
-    assert.is((await ask("condition", "withdraw")).exit, 0);
+    assert.is((await ask("restriction", "withdraw")).exit, 0);
   }));
 
 test("a transaction that would have no effect is refused at once, with what to do", () =>
@@ -116,14 +116,14 @@ test("a transaction that would have no effect is refused at once, with what to d
       ["offer discharge --wh 500 --price 0.2", /OFFER_NO_METER.*enrol a generation meter/s],
       ["offer run --wh 500 --price 0.2", /add --fuel/],
       ["offer run --fuel solar --wh 5 --price 0.2 --to 2020-01-01", /OFFER_WINDOW/],
-      ["offer run --fuel solar --wh 5 --least 6 --price 0.2", /OFFER_LEAST/],
-      ["condition set", /names no energy source and no area/],
-      ["condition set --fuel sun", /choose from solar/],
-      ["condition set --area moon", /CONDITION_AREA/],
+      ["offer run --fuel solar --wh 5 --minimum 6 --price 0.2", /OFFER_LEAST/],
+      ["restriction set", /names no energy source and no area/],
+      ["restriction set --fuel sun", /choose from solar/],
+      ["restriction set --area moon", /CONDITION_AREA/],
     ] as const)
       assert.match((await ask(...words.split(" "))).error, told);
     assert.match(
-      (await admin("grid-admin", "word", file("genesis.cbor"))).error,
+      (await admin("grid-admin", "instruction", file("genesis.cbor"))).error,
       /is a genesis, not a grid instruction.*WORD_REFUSED/s,
     );
     assert.is(
@@ -140,7 +140,7 @@ test("a transaction that would have no effect is refused at once, with what to d
 
 test("a street on protocol version 3 is told that it must upgrade", () =>
   withOffice({ rules: 3 }, async ({ ask }) => {
-    assert.match((await ask("condition", "set", "--fuel", "solar")).error, "TRANSACTION_NEEDS_RULES");
+    assert.match((await ask("restriction", "set", "--fuel", "solar")).error, "TRANSACTION_NEEDS_RULES");
   }));
 
 test.run();

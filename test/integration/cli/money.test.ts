@@ -50,7 +50,7 @@ test("a month's dues are paid, the payment bounces, and statement, block and due
       "transaction 1 from grid-admin: 0.2732 units for dep1, paid in: =January; took effect",
     );
     assert.is(JSON.parse(await dues("--json")).accounts[0].closing, "0");
-    const back = () => pay("--paid-out", "0.2732", "--books-back", "1", "--reason", "bounced");
+    const back = () => pay("--paid-out", "0.2732", "--reverses", "1", "--reason", "bounced");
     await settle(back());
     assert.match((await ask("submit", (await back()).written)).error, "PAYMENT_NOT_OPEN");
     assert.match(await dues(), /partly settled.*payment 2, .*dep1 -0.273200, payment 1 reversed: bounced/s);
@@ -88,7 +88,7 @@ test("a transaction that would have no effect is refused at once with the reason
     await writeFile(file("foreign"), encodeTransaction(byAdmin(testContext(1), 1, { kind: "present" })));
     assert.match((await ask("submit", file("foreign"))).error, "not signed by this street's GridAdmin");
     await street.pass(2, {});
-    assert.is((await ask("charter", "--json")).json().nextAdminSequence, 1);
+    assert.is((await ask("street-info", "--json")).json().nextAdminSequence, 1);
   }));
 
 test("--wait reports late failures: an earlier number that is still due, and a transaction without effect", () =>
@@ -116,7 +116,7 @@ test("--wait reports late failures: an earlier number that is still due, and a t
     });
     assert.is(run.exit, 65);
     assert.match(run.error, /PAYMENT_RANGE\); sequence number 2 is now used.*TRANSACTION_NO_EFFECT/s);
-    assert.is((await ask("charter", "--json")).json().nextAdminSequence, 3);
+    assert.is((await ask("street-info", "--json")).json().nextAdminSequence, 3);
   }));
 
 test("--wait does not advise repeating a stored change when the agent restarts", () =>
@@ -185,7 +185,7 @@ test("admin genesis asks a terminal for the mode, and uses and explains the defa
           `${directory}/${out}`,
           "--admin-keys",
           directory,
-          "--microgrid",
+          "--street",
           "test-street",
           ...more,
         ],

@@ -17,7 +17,7 @@ const test = suite("signing through a gateway");
 const AS_ADMIN = ["--admin-keys", keys("grid-admin")];
 const publicKey = (name: string) => identityOf(keys(name)).publicKey;
 const ONE_KEY: Partial<StreetOptions> = { amendGenesis: () => ({ regulatorKey: publicKey("grid-admin") }) };
-const issue = (coins: number) => ["admin", "issue", "--to", "dep1", "--coins", `${coins}`, ...AS_ADMIN];
+const issue = (coins: number) => ["admin", "issue", "--to", "dep1", "--amount", `${coins}`, ...AS_ADMIN];
 
 function run({ file }: Office, args: readonly string[], overrides: CliOverrides = {}) {
   return edso([...args, "--data", file(".")], {

@@ -57,7 +57,7 @@ test("refuses while a gateway lacks the new version, and signs nothing if that v
       assert.match(refused.error, /yet: dep2\n.*UPGRADE_GATEWAYS_OLD/s);
       assert.is(refused.exit, 75);
       await office.settle(
-        office.admin("grid-admin", "rules", `${NEWEST_PROTOCOL_VERSION}`, "--from-height", "900"),
+        office.admin("grid-admin", "protocol-version", `${NEWEST_PROTOCOL_VERSION}`, "--from-height", "900"),
       );
       assert.match((await upgrade(office, AS_ADMIN)).out, "already scheduled for block 900");
       assert.equal(await statusOf(office), { edition: 4, isTold: false });

@@ -49,7 +49,7 @@ test("a device's meters share its new password and its new address, and a furthe
     await writeFile(street.path("shelly.key"), "password: old\n");
     const listen = `/ip4/127.0.0.1/tcp/${await freePorts(1)}`;
     await street.run(
-      `init --name ${HOME} --microgrid street --data ~/${HOME} --listen ${listen} --address ${listen} --line ${byAddress} --key-file ~/shelly.key --meter grid:${DEFINITION}:1:${serial} --meter generation:${DEFINITION}:2:${serial}#2:solar`,
+      `init --name ${HOME} --street street --data ~/${HOME} --listen ${listen} --address ${listen} --line ${byAddress} --key-file ~/shelly.key --meter grid:${DEFINITION}:1:${serial} --meter generation:${DEFINITION}:2:${serial}#2:solar`,
     );
     await street.found([HOME]);
     await street.start(HOME);

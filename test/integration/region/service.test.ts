@@ -87,20 +87,6 @@ test("a command sends its token nowhere over plain HTTP, and recognises another 
   assert.is(await codeAt("https://region.example.org"), "REGION_ANSWER_INVALID");
 });
 
-test("the released variable still names the service, with a warning, unless the new one is set", async () => {
-  const hosts: string[] = [];
-  const send = async ({ url }: { url: URL }) => {
-    hosts.push(url.host);
-    return { status: 502, type: "", bytes: Buffer.alloc(0) };
-  };
-  const released = { EDSO_REGION_TOKEN: "edso_0", EDSO_REGION_URL: "https://old.example" };
-  const warns = async (env: Record<string, string>) =>
-    (await edsoRegion(["whoami"], { env, send, answers: [] })).error.includes("warning");
-  assert.is(await warns(released), true);
-  assert.is(await warns({ ...released, EDSO_REGION_API_URL: "https://new.example" }), false);
-  assert.equal(hosts, ["old.example", "new.example"]);
-});
-
 test("only a named proxy can name the client, and an IPv6 client is its network", () => {
   const proxies = networksOf(["10.0.0.0/8"]);
   for (const [address, forwardedFor, client, isHttps] of [

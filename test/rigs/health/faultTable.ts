@@ -163,7 +163,7 @@ async function createUnpriced({ street, lab, closers }: Scene): Promise<Gateway>
       "init",
       "--name",
       "a",
-      "--microgrid",
+      "--street",
       "m",
       "--data",
       data,
@@ -185,7 +185,7 @@ async function createUnpriced({ street, lab, closers }: Scene): Promise<Gateway>
       `${data}/genesis.cbor`,
       "--admin-keys",
       `${data}-admin`,
-      "--microgrid",
+      "--street",
       "m",
     ],
   ]) {

@@ -24,7 +24,7 @@ async function officeIn(directory: string, street: MemoryStreet) {
   let files = 0;
   /** Signs with the next sequence number. The argument `charter` stands for a file with fresh street info. */
   const sign = async (...args: readonly string[]) => {
-    const charter = await ask("charter", "--json");
+    const charter = await ask("street-info", "--json");
     await writeFile(file("charter"), charter.out);
     const written = file(`${files++}`);
     const place = [

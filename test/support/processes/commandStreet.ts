@@ -98,7 +98,7 @@ export class CommandStreet {
     );
     const address = `/ip4/127.0.0.1/tcp/${await freePorts(1)}`;
     await this.run(
-      `init --name ${name} --microgrid street --data ~/${name} --line ${line.path} --baud 38400 ${specs.join(" ")} --listen ${address} --address ${address}`,
+      `init --name ${name} --street street --data ~/${name} --line ${line.path} --baud 38400 ${specs.join(" ")} --listen ${address} --address ${address}`,
     );
   }
 
@@ -125,7 +125,7 @@ export class CommandStreet {
     const files = names.map((name) => `~/${name}/enrolment.cbor`);
     await this.run(
       [
-        "admin genesis --out ~/genesis.cbor --admin-keys ~/admin --microgrid street --policy ~/policy-1.cbor",
+        "admin genesis --out ~/genesis.cbor --admin-keys ~/admin --street street --policy ~/policy-1.cbor",
         terms,
         ...options,
         ...files,

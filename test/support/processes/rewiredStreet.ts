@@ -150,7 +150,7 @@ export class RewiredStreet<Commands extends CommandStreet = SteppedStreet> {
     const meters = [`consumption:eastron-sdm120:1:${serial}`, ...further].map((meter) => `--meter ${meter}`);
     const address = `/ip4/127.0.0.1/tcp/${await freePorts(1)}`;
     await this.commands.run(
-      `init --name ${name} --microgrid street --data ~/${directory} --line ${line.path} ${meters.join(" ")} --listen ${address} --address ${address}`,
+      `init --name ${name} --street street --data ~/${directory} --line ${line.path} ${meters.join(" ")} --listen ${address} --address ${address}`,
     );
   }
 

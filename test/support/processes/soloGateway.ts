@@ -29,9 +29,9 @@ export async function setUpSolo({
   const [port] = await freePorts(1);
   const address = `/ip4/127.0.0.1/tcp/${port}`;
   const place = ["--listen", address, "--address", address, "--line", line, "--meter", meter, ...more];
-  const made = await edso("init", "--name", "solo", "--microgrid", "lab", "--data", data, ...place);
+  const made = await edso("init", "--name", "solo", "--street", "lab", "--data", data, ...place);
   assert.is(made.code, 0, made.stderr);
-  const rules = ["--microgrid", "lab", "--interval-seconds", String(intervalSeconds), "--mode", "grid-tied"];
+  const rules = ["--street", "lab", "--interval-seconds", String(intervalSeconds), "--mode", "grid-tied"];
   const files = ["--out", join(data, "genesis.cbor"), "--admin-keys", join(directory, "admin")];
   const signed = await edso("admin", "genesis", ...files, ...rules, join(data, "enrolment.cbor"));
   assert.is(signed.code, 0, signed.stderr);

@@ -92,7 +92,7 @@ export async function initGateway(parent: string, name: string, options: InitOpt
   const { port = 4001, line = "/dev/ttyUSB0", meters = [`grid:eastron-sdm120:1:${name}-1`] } = options;
   const directory = await mkdtemp(join(parent, `${name}-`));
   const listen = `/ip4/${LOOPBACK}/tcp/${port}`;
-  const args = ["--name", name, "--microgrid", "street", "--data", directory, "--line", line];
+  const args = ["--name", name, "--street", "street", "--data", directory, "--line", line];
   const metered = meters.flatMap((meter) => ["--meter", meter]);
   const made = await edso(["init", ...args, ...metered, "--listen", listen], {
     ...REAL_DISK,

@@ -1,13 +1,13 @@
 /** Generates the command reference of the manual from the commands themselves. */
 import type { Option } from "commander";
-import { isShared, preferredFlag, SHARED_OPTIONS } from "../options/sharedOptions.ts";
+import { isShared, SHARED_OPTIONS } from "../options/sharedOptions.ts";
 import type { Described } from "./commandTree.ts";
 import { type Example, examplesOf } from "./examples.ts";
 import { markdownTable } from "./markdownTable.ts";
 
 const PAGE_HEAD = `# Command reference
 
-This page lists every command with its options. \`edso COMMAND --help --all\` and the man pages give the same information on a gateway. Where a command or option has two names, the second is its name in an earlier release, and both work. The [commands of the regional service](region/commands.md) have their own page.
+This page lists every command with its options. \`edso COMMAND --help --all\` and the man pages give the same information on a gateway. The [commands of the regional service](region/commands.md) have their own page.
 
 A command exits with status 0 on success. On failure it prints an [error code](error-codes.md) and exits with a status from 64 to 78. If an option has no effect, because a later value replaces it or because it does not apply together with the others, the command warns on stderr and continues. \`npm run docs\` generates this page.
 `;
@@ -54,13 +54,12 @@ export function commandSection(
         `${one.mandatory ? "required: " : ""}${help.optionDescription(one)}`,
       ]),
   ];
-  const shared = options.filter(isExplained).map((one) => `\`${preferredFlag(one)}\``);
+  const shared = options.filter(isExplained).map((one) => `\`${one.long}\``);
   const subcommands = commands.map((one) => link(one.name(), `${path} ${one.name()}`));
   const examples = commands.length > 0 ? [] : given;
   return [
     `${path.split(" ").length === depth + 2 ? "##" : "###"} ${path}\n`,
     `${command.description().replace(/^./, (first) => first.toUpperCase())}.\n`,
-    ...command.aliases().map((alias) => `Its earlier name is \`${alias}\`.\n`),
     `Usage: \`${path} ${command.usage()}\`\n`,
     ...(subcommands.length > 0 ? [`Subcommands: ${subcommands.join(", ")}.\n`] : []),
     ...(parameters.length > 0 ? [markdownTable(["Argument or option", "Description"], parameters)] : []),

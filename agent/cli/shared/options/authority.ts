@@ -24,7 +24,7 @@ import { wholeNumber } from "./values.ts";
 /** Options of every command that signs for a running street. */
 export type SigningFlags = AgentFlags & {
   readonly genesis?: string;
-  readonly charter?: string;
+  readonly streetInfo?: string;
   readonly sequence?: string;
   readonly out?: string;
 };
@@ -61,7 +61,7 @@ export function withStreetOptions(
     .option("--out <file>", written)
     .option("--genesis <file>", "offline: genesis of the street")
     .option(
-      "--street-info, --charter <file>",
+      "--street-info <file>",
       "offline: output of `edso street-info --json`, with the current names and keys",
     )
     .option(...numbered);
@@ -94,7 +94,7 @@ export async function streetOf(
   dependencies: CliDependencies,
 ): Promise<SigningStreet> {
   const namesGateway = (flags.data ?? flags.config ?? flags.socket) !== undefined;
-  const hasOfflineOption = (flags.charter ?? numbered.value) !== undefined;
+  const hasOfflineOption = (flags.streetInfo ?? numbered.value) !== undefined;
   if (namesGateway && hasOfflineOption)
     throw usageError(
       `${numbered.name} and --street-info are for offline signing, but a gateway was named`,
@@ -165,7 +165,7 @@ async function offlineStreet(
     );
   const file = await readGenesisLayers(flags.genesis, verify);
   const context = chainContext(file, verify);
-  const charter = await readStreetInfo(context, flags.charter);
+  const charter = await readStreetInfo(context, flags.streetInfo);
   return { context, charter, sealed: [charter.directoryKey, file.genesis.enclosure], gateway: null };
 }
 

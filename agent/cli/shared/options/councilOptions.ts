@@ -7,7 +7,7 @@ import { durationSeconds } from "./values.ts";
 export const MAJORITY_HELP =
   "share of households needed to approve a proposal: 1/2 (more than half), 2/3 or 75%, for example";
 export const MAJORITY_OPTION = [
-  "--majority, --share <fraction>",
+  "--majority <fraction>",
   `${MAJORITY_HELP}; without it, the GridAdmin decides alone`,
 ] as const;
 export const OPEN_FOR_OPTION = [
@@ -16,7 +16,7 @@ export const OPEN_FOR_OPTION = [
 ] as const;
 
 /** The member voting options of a command that creates a street. */
-export type CouncilFlags = { readonly share?: string; readonly openFor?: string };
+export type CouncilFlags = { readonly majority?: string; readonly openFor?: string };
 
 /**
  * Parses the required majority and the voting period.
@@ -50,10 +50,10 @@ export function constitutionOption(
  * @throws AppError `CLI_USAGE`
  */
 export function councilInGenesis(
-  { share, openFor }: CouncilFlags,
+  { majority, openFor }: CouncilFlags,
   intervalMs: number,
 ): { readonly constitution?: Constitution } {
-  if (share !== undefined) return { constitution: constitutionOption(share, openFor, intervalMs) };
+  if (majority !== undefined) return { constitution: constitutionOption(majority, openFor, intervalMs) };
   if (openFor === undefined) return {};
   throw usageError(
     "--open-for needs --majority",

@@ -33,6 +33,6 @@ export function commandOf(
   command: Command,
   words: readonly string[],
 ): { readonly command: Command; readonly rest: readonly string[] } {
-  const inner = command.commands.find((one) => [one.name(), ...one.aliases()].includes(words[0] ?? ""));
+  const inner = command.commands.find((one) => one.name() === words[0]);
   return inner === undefined ? { command, rest: words } : commandOf(inner, words.slice(1));
 }

@@ -149,7 +149,6 @@ function textOf({ option, value }: Typed): string {
   return value === flagOf(option) ? value : `${flagOf(option)} ${value}`;
 }
 
-/** Returns the current name of an option that also has an earlier one. */
-function flagOf({ flags }: Option): string {
-  return /--[\w-]+/.exec(flags)?.[0] ?? flags;
+function flagOf(option: Option): string {
+  return `--${option.name()}`;
 }

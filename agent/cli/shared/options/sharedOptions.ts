@@ -20,16 +20,11 @@ export const SHARED_OPTIONS: readonly SharedOption[] = [
   { flag: "--admin-keys <dir>", declared: /^directory with the GridAdmin's keys \(default: those in a site's data directory\)$/, says: "use this directory of the GridAdmin's unencrypted keys in place of --admin-key (default: those in a site's data directory)" },
   { flag: "--out <file>", declared: /^write the transaction to this file for `edso submit`, instead/, says: "write the signed transaction to this file for `edso submit`, instead of submitting it" },
   { flag: "--genesis <file>", declared: /^offline: genesis of the street$/, says: "to sign offline: the genesis of the street" },
-  { flag: "--street-info <file>", declared: /^offline: output of `edso street-info --json`/, says: "to sign offline: the output of `edso street-info --json`, with the current names and keys; its earlier name is --charter" },
+  { flag: "--street-info <file>", declared: /^offline: output of `edso street-info --json`/, says: "to sign offline: the output of `edso street-info --json`, with the current names and keys" },
   { flag: "--sequence <n>", declared: /^offline: number of the GridAdmin's transaction;/, says: "to sign offline: the number of the GridAdmin's transaction; `edso dso` on any gateway shows the next one" },
 ];
 
-/** Returns the long flag to recommend. An option that was renamed has two, and declares the new one first. */
-export function preferredFlag({ short, long }: Option): string {
-  return short?.startsWith("--") ? short : (long ?? "");
-}
-
 export function isShared(option: Option): boolean {
-  const same = SHARED_OPTIONS.find(({ flag }) => flag.split(" ")[0] === preferredFlag(option));
+  const same = SHARED_OPTIONS.find(({ flag }) => flag.split(" ")[0] === option.long);
   return !option.mandatory && (same?.declared.test(option.description) ?? false);
 }

@@ -4,11 +4,7 @@ import * as assert from "uvu/assert";
 import { COMMAND_GROUPS, COMMANDS } from "../../../../agent/cli/commands.ts";
 import { commandTree } from "../../../../agent/cli/shared/manual/commandTree.ts";
 import { EXAMPLES } from "../../../../agent/cli/shared/manual/examples.ts";
-import {
-  isShared,
-  preferredFlag,
-  SHARED_OPTIONS,
-} from "../../../../agent/cli/shared/options/sharedOptions.ts";
+import { isShared, SHARED_OPTIONS } from "../../../../agent/cli/shared/options/sharedOptions.ts";
 import { MISSING_REASONS } from "../../../../agent/core/metering/reading.ts";
 import { edso } from "../../../support/commands/cliWorld.ts";
 import { edsoArguments, inertProgram, usageFault } from "../../../support/commands/commandLines.ts";
@@ -26,34 +22,19 @@ test("`edso --help` fits a screen of 24 lines with the prompt, and lists the mai
 });
 
 test("a command's help only names the shared options, and its full help explains them", async () => {
-  const explained = (text: string) => [...text.matchAll(/^ {2}(--[\w-]+)(, --[\w-]+)? +[<a-z]/gm)].length;
+  const explained = (text: string) => [...text.matchAll(/^ {2}(--[\w-]+) +[<a-z]/gm)].length;
   const { out } = await edso(["admin", "issue", "--help"]);
   const full = (await edso(["admin", "issue", "--help", "--all"])).out;
   assert.equal([explained(out), explained(full)], [3, 15]);
-  for (const [flag] of full.matchAll(/--(?!coins|charter)[a-z-]+/g)) assert.match(out, flag);
+  for (const [flag] of full.matchAll(/--[a-z-]+/g)) assert.match(out, flag);
   assert.is((await edso(["help", "admin", "issue", "--all"])).out, full);
-});
-
-test("only the full help has the earlier names", async () => {
-  for (const [words, earlier] of Object.entries({
-    "admin issue": /--coins|--charter/,
-    "admin payment": /--books-back/,
-    "admin instruction": /\|word/,
-    "street-info": /charter/,
-    site: /^ {2}pay /m,
-    "": /charter/,
-  })) {
-    const command = words.split(" ").filter(Boolean);
-    assert.not.match((await edso([...command, "--help"])).out, earlier);
-    assert.match((await edso([...command, "--help", "--all"])).out, earlier);
-  }
 });
 
 test("each shared option belongs to at least twenty commands, and the full help explains it", async () => {
   const options = commandTree(await inertProgram()).flatMap((one) => one.options.filter(isShared));
   const { out } = await edso(["help", "--all"]);
   for (const { flag } of SHARED_OPTIONS) {
-    assert.ok(options.filter((one) => flag.split(" ")[0] === preferredFlag(one)).length >= 20, flag);
+    assert.ok(options.filter((one) => flag.split(" ")[0] === one.long).length >= 20, flag);
     assert.match(out, `\n  ${flag}`);
   }
 });
@@ -83,14 +64,6 @@ test("every example is a valid command line", async () => {
   for (const [line] of EXAMPLES) assert.is(await usageFault(edsoArguments(line)[0] ?? []), null, line);
   assert.match(String(await usageFault(["status", "--nothing"])), "unknown option");
   assert.match(String(await usageFault(["explain"])), "missing required argument");
-});
-
-test("a renamed command or option shows the same help under both names", async () => {
-  assert.is((await edso(["charter", "--help"])).out, (await edso(["street-info", "--help"])).out);
-  assert.is((await edso(["help", "admin", "word"])).out, (await edso(["admin", "instruction", "-h"])).out);
-  const genesis = ["admin", "genesis", "a.cbor", "--out", "g.cbor", "--admin-keys", "keys"];
-  for (const flag of ["--street", "--microgrid"])
-    assert.is(await usageFault([...genesis, flag, "oak"]), null);
 });
 
 test("an error code is found in lower case and with hyphens", async () => {

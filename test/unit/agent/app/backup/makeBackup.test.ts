@@ -15,7 +15,7 @@ import { REAL_DISK } from "../../../../support/storage/realDisk.ts";
 test("a backup fails if the community's accounts change while it is written", () =>
   withTemporaryDirectory(async (root) => {
     const data = join(root, "dep1");
-    const init = "init --name dep1 --microgrid street --line /dev/ttyUSB0 --meter consumption:sdm630:1:A1";
+    const init = "init --name dep1 --street street --line /dev/ttyUSB0 --meter consumption:sdm630:1:A1";
     await edso([...init.split(" "), "--data", data], REAL_DISK);
     const community = join(data, "community");
     await mkdir(community);

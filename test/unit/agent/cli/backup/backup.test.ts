@@ -22,7 +22,7 @@ const VECTORS = join(import.meta.dirname, "../../../../vectors");
 const FORMAT_1 = join(VECTORS, "backupFormat1.backup");
 const FORMAT_1_PASSPHRASE = join(VECTORS, "backupFormat1.passphrase");
 const PASSPHRASE = "correct horse battery staple";
-const INIT = "init --name dep1 --microgrid street --line /dev/ttyUSB0 --meter consumption:sdm630:1:A1".split(
+const INIT = "init --name dep1 --street street --line /dev/ttyUSB0 --meter consumption:sdm630:1:A1".split(
   " ",
 );
 

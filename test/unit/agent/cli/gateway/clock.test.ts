@@ -40,7 +40,7 @@ test("stores the time for the agent, beside the agent's own note of a step", () 
 test("prints the result as JSON", () =>
   withTemporaryDirectory(async (directory) => {
     const args = ["--config", await writeConfig(directory), "--time", NOW, "--json"];
-    const run = await edso(["clock", "vouch", ...args], { rememberClockSet: async () => {} });
+    const run = await edso(["clock", "confirm", ...args], { rememberClockSet: async () => {} });
     assert.is(run.json().schema, "edso.clock-vouch/1");
   }));
 

@@ -76,7 +76,7 @@ init("an undiallable address that an older release enrolled is kept out of the g
     const signature = await identityOf(join(data, "keys")).sign(enrolmentSignBytes(body));
     await writeFile(file, encode(cborEnrolment({ body, signature })));
     const files = [file, "--out", join(root, "genesis"), "--admin-keys", join(root, "admin")];
-    const run = await edso(["admin", "genesis", ...files, "--microgrid", body.microgridId]);
+    const run = await edso(["admin", "genesis", ...files, "--street", body.microgridId]);
     assert.is(run.exit, 65);
     assert.match(run.error, /ENROLMENT_ADDRESS.*192\.0\.2\.7:4001/s);
   }),
@@ -102,7 +102,7 @@ init("prints the result as JSON", async () => {
 init("without a microgrid leads to the neighbours' street, and warns of no address", async () => {
   await withTemporaryDirectory(async (root) => {
     const data = join(root, "dep1");
-    const run = await edso(initArgs("dep1", data).filter((arg) => !["--microgrid", "street"].includes(arg)));
+    const run = await edso(initArgs("dep1", data).filter((arg) => !["--street", "street"].includes(arg)));
     assert.equal([run.exit, run.error], [0, ""]);
     assert.is((await enrolled(data)).body.microgridId, "street");
     assert.match(run.out, `edso street code --data ${data}`);
@@ -204,7 +204,7 @@ init("makes nothing when an option is wrong", async () => {
     [["--meter", "grid:sdm120:1:A1", "--meter", "consumption:sdm630:2:A2"], "use one of"],
     [["--meter", "consumption:sdm630:1:A2", "--baud", "9601"], "baudRate"],
     [["--meter", "consumption:sdm630:1:A2", "--name", "Dep 1"], "name"],
-    [["--meter", "consumption:sdm630:1:A2", "--microgrid", "My Street"], "--street"],
+    [["--meter", "consumption:sdm630:1:A2", "--street", "My Street"], "--street"],
     [["--meter", "consumption:sdm630:1:A2", "--listen", "0.0.0.0:4001"], "multiaddress"],
     [["--meter", "consumption:sdm630:1:A2", "--rating-watts", "1.5"], "--rating-watts"],
   ];
@@ -213,7 +213,7 @@ init("makes nothing when an option is wrong", async () => {
     const base = ["init", "--data", data, "--line", "/dev/ttyUSB0"];
     for (const [wrong, told] of cases) {
       const named = wrong.includes("--name") ? [] : ["--name", "dep1"];
-      const joined = wrong.includes("--microgrid") ? [] : ["--microgrid", "street"];
+      const joined = wrong.includes("--street") ? [] : ["--street", "street"];
       const run = await edso([...base, ...named, ...joined, ...wrong]);
       assert.is(run.exit, 64, wrong.join(" "));
       assert.match(run.error, told);
@@ -299,7 +299,7 @@ admin("refuses another microgrid's enrolment, the same one twice, and a missing 
     const [first = "", second = ""] = await twoEnrolments(root);
     const out = join(root, "genesis.cbor");
     const keys = join(root, "admin");
-    const other = ["admin", "genesis", "--out", out, "--admin-keys", keys, "--microgrid", "elsewhere"];
+    const other = ["admin", "genesis", "--out", out, "--admin-keys", keys, "--street", "elsewhere"];
     for (const [args, exit, told] of [
       [[...other, first], 65, "ENROLMENT_MICROGRID every enrolment is for the street street"],
       [[...genesisArgs(out, keys), first, second, first], 65, "GENESIS_DUPLICATE"],
@@ -374,13 +374,13 @@ admin.run();
 
 function initArgs(name: string, data: string): readonly string[] {
   return [
-    ...["init", "--name", name, "--microgrid", "street", "--data", data, "--line", "/dev/ttyUSB0"],
+    ...["init", "--name", name, "--street", "street", "--data", data, "--line", "/dev/ttyUSB0"],
     ...["--meter", `generation:sdm120:1:${name}-1:solar`, "--meter", `consumption:sdm630:2:${name}-2`],
   ];
 }
 
 function genesisArgs(out: string, keys: string): readonly string[] {
-  return ["admin", "genesis", "--out", out, "--admin-keys", keys, "--microgrid", "street"];
+  return ["admin", "genesis", "--out", out, "--admin-keys", keys, "--street", "street"];
 }
 
 async function twoEnrolments(root: string): Promise<readonly string[]> {

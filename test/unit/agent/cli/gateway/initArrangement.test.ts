@@ -146,9 +146,9 @@ test("a new street of protocol version 5 refuses an older enrolment with a batte
         join(root, rules),
         "--admin-keys",
         join(root, "keys"),
-        "--microgrid",
+        "--street",
         "test-street",
-        "--rules",
+        "--protocol-version",
         rules,
       ]);
     assert.match((await genesis("5")).error, "ENROLMENT_BATTERY");

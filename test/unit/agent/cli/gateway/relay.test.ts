@@ -74,8 +74,8 @@ test("accepts a successor's admission with the street info that names the succes
   };
   const given = (...more: string[]) => relayWith(files, ["genesis", "--admitted", "dep3", ...more]);
   assert.match((await given()).run.error, "ENROLMENT_REFUSED");
-  assert.match((await given("--charter", "foreign")).run.error, "CHARTER_REFUSED");
-  assert.is((await given("--charter", "ours")).plans[0]?.streets[0]?.members.length, 3);
+  assert.match((await given("--street-info", "foreign")).run.error, "CHARTER_REFUSED");
+  assert.is((await given("--street-info", "ours")).plans[0]?.streets[0]?.members.length, 3);
 });
 
 test("serves a home that the households admitted, by its enrolment for that street", async () => {

@@ -130,7 +130,7 @@ test("issues coins to a member by name", () =>
   inDirectory(async (place) => {
     const common = ["--genesis", place("genesis.cbor"), "--admin-keys", place("admin"), "--sequence", "1"];
     const issue = (coins: string, to = "dep1") =>
-      ran(["admin", "issue", "--to", to, "--coins", coins, ...common, "--out", place(`${coins}.tx`)]);
+      ran(["admin", "issue", "--to", to, "--amount", coins, ...common, "--out", place(`${coins}.tx`)]);
     assert.is((await issue("2.5")).code, 0);
     const { content } = await contentOf(place("2.5.tx"));
     assert.ok(content.kind === "issue" && content.amount === 2_500_000n);

@@ -60,7 +60,7 @@ test("leads from a code to a street, and asks for the mode", () =>
     );
     const file = join(root, "admin.sealed");
     const questions: string[] = [];
-    const begun = await street(["begin", "--street", "lindenweg", "--admin-key", file], {
+    const begun = await street(["create", "--street", "lindenweg", "--admin-key", file], {
       answers: ["grid-tied", PASSPHRASE, PASSPHRASE],
       onQuestion: (question, echo) => questions.push(`${echo} ${question}`),
     });
@@ -102,7 +102,7 @@ test("a street with a right of inquiry needs a separate Regulator, and is signed
     const file = join(root, "admin.sealed");
     const regulator = toHex(keyOf("regulator"));
     const create = (options: string) =>
-      street(["begin", ...`--street lindenweg --mode islanded --admin-key ${file} ${options}`.split(" ")], {
+      street(["create", ...`--street lindenweg --mode islanded --admin-key ${file} ${options}`.split(" ")], {
         answers: PASSPHRASE,
       });
     const terms = (...args: string[]) => edso(["street", "terms", ...args, "--data", neighbour.directory]);
@@ -127,7 +127,7 @@ test("signs nothing without a mode, with a weak passphrase, or over a file", () 
   withNeighbour(async ({ root, neighbour, street }) => {
     await street(["confirm", "haus2", await neighbour.code(), "--street", "lindenweg"]);
     const file = join(root, "admin.sealed");
-    const begin = ["begin", "--street", "lindenweg", "--admin-key"];
+    const begin = ["create", "--street", "lindenweg", "--admin-key"];
     const unsure = await street([...begin, file], { answers: ["", PASSPHRASE, PASSPHRASE] });
     assert.equal([unsure.exit, /nothing was signed/.test(unsure.error)], [64, true]);
     const weak = await street([...begin, file, "--mode", "islanded"], { answers: ["123456789012"] });
@@ -158,7 +158,7 @@ test("`edso admin unseal` makes a keys directory of the sealed key", () =>
     await street(["confirm", "haus2", await neighbour.code(), "--street", "lindenweg"]);
     const file = join(root, "admin.sealed");
     const out = join(root, "admin");
-    await street(["begin", "--street", "lindenweg", "--admin-key", file, "--mode", "islanded"], {
+    await street(["create", "--street", "lindenweg", "--admin-key", file, "--mode", "islanded"], {
       answers: PASSPHRASE,
     });
     const unsealAdminKeys: CliOverrides["unsealAdminKeys"] = async (sealed, passphrase, directory) =>
@@ -193,7 +193,7 @@ test("prints the confirmed neighbour and the founded street as JSON", () =>
     const ours = ["--street", "lindenweg", "--json"];
     const confirmed = await street(["confirm", "haus2", await neighbour.code(), ...ours]);
     assert.is(confirmed.json().schema, "edso.street-neighbour/1");
-    const begin = ["begin", ...ours, "--admin-key", join(root, "admin.sealed"), "--mode", "islanded"];
+    const begin = ["create", ...ours, "--admin-key", join(root, "admin.sealed"), "--mode", "islanded"];
     assert.is((await street(begin, { answers: PASSPHRASE })).json().schema, "edso.street/1");
     assert.is((await street(["code", "--json"])).json().kind, "member");
   }));

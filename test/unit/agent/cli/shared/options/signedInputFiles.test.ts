@@ -33,7 +33,7 @@ for (const [what, words, given, told] of [
   ["a long login page", "given", `<!DOCTYPE html>${" ".repeat(9_000)}`, /is a web page/],
   ["a genesis", "given", GENESIS, /given is a genesis, not an enrolment/],
   ["a folder", ".", "", /is a folder/],
-  ["a typing error in the street's name", "sound --microgrid Test-Street", "", /use --street test-street/],
+  ["a typing error in the street's name", "sound --street Test-Street", "", /use --street test-street/],
   ["too many members", `${"sound ".repeat(200)}sound`, "", /at most 200 members/],
   [
     "an unsigned policy",
@@ -55,7 +55,7 @@ for (const [what, words, given, told] of [
       await writeFile(join(directory, "given"), given);
       await writeFile(join(directory, "sound"), ENROLMENT);
       const run = await edso(
-        `admin genesis --mode islanded --out out --admin-keys keys --microgrid test-street ${words}`
+        `admin genesis --mode islanded --out out --admin-keys keys --street test-street ${words}`
           .split(" ")
           .map((word) => (/^(given|sound|out|keys|\.)$/.test(word) ? join(directory, word) : word)),
       );

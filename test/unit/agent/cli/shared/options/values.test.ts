@@ -18,11 +18,11 @@ values("read coins exactly", () => {
 
 values("refuse an invalid amount of coins", () => {
   for (const text of ["", "-1", "1.", "1.0000001", "1e3", "1,500", "1,000.5", "1,2,3", "1234567890123"])
-    assert.throws(() => coinsOption("--coins", text, { least: 0n }), /CLI_USAGE/, text);
+    assert.throws(() => coinsOption("--amount", text, { least: 0n }), /CLI_USAGE/, text);
   assert.is(coinsOption("--paid-in", "31,20", { least: 0n }), 31_200_000n);
   assert.is(coinsOption("--fee", "0,003", { least: 0n }), 3_000n);
-  assert.is(coinsOption("--coins", "0.25", { least: 0n }), 250_000n);
-  assert.is(coinsOption("--coins", "\u22120.25", { least: -250_000n }), -250_000n);
+  assert.is(coinsOption("--amount", "0.25", { least: 0n }), 250_000n);
+  assert.is(coinsOption("--amount", "\u22120.25", { least: -250_000n }), -250_000n);
 });
 
 values("accept a small rating only with its unit", () => {
