@@ -6,14 +6,7 @@ import { changesView } from "./changes.ts";
 import type { ResponseFormat } from "./endpoint.ts";
 import { dsoView, evidenceView, transactionView } from "./governance.ts";
 import { gridView } from "./grid.ts";
-import {
-  communityTradesView,
-  linesView,
-  postingsView,
-  proofView,
-  streetView,
-  sumsView,
-} from "./household/accounts.ts";
+import { balanceView, linesView, proofView, streetView, sumsView } from "./household/accounts.ts";
 import { forecastView } from "./household/forecast.ts";
 import { dayPricesView, nowView } from "./household/now.ts";
 import { ratesView } from "./household/rates.ts";
@@ -61,8 +54,7 @@ const VIEWS = [
   streetInfoView,
   streetView,
   sumsView,
-  communityTradesView,
-  postingsView,
+  balanceView,
   surplusView,
   takenAnswerView,
   tariffView,

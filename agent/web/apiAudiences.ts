@@ -28,8 +28,7 @@ const AUDIENCES: Readonly<Record<keyof typeof ROUTES, Audience>> = {
   events: "site-guests",
   prices: "site-guests",
   sums: "site-guests",
-  communityTrades: "site-guests",
-  postings: "site-guests",
+  balance: "site-guests",
 
   street: "guests",
   lines: "guests",

@@ -15,6 +15,7 @@ export type HouseholdModules = Pick<HouseholdApi, "now" | "prices" | "forecast">
   readonly files: OwnerFiles;
   isInStreet(): boolean;
   hasFlats(): Promise<boolean>;
+  paymentsSinceBill: LedgerQueries["paymentsSinceBill"];
   /** Handles an API request that has passed access control. */
   api(request: Request): Promise<Response>;
   close(): Promise<void>;
@@ -41,8 +42,7 @@ export function householdModules(dependencies: HouseholdDependencies): Household
     forecast,
     rates: async () => ratesOf(await now(), await prices(), (await forecast()).hours),
     sums: (boundaries) => queries.sums(boundaries),
-    communityTrades: (boundaries) => queries.communityTrades(boundaries),
-    postings: (boundaries) => queries.postings(boundaries),
+    balance: () => queries.balance(),
     street: (period) => queries.street(period),
     lines: (period) => queries.lines(period),
     proof: (ref) => queries.proof(ref),
@@ -52,6 +52,7 @@ export function householdModules(dependencies: HouseholdDependencies): Household
     files,
     isInStreet,
     hasFlats,
+    paymentsSinceBill: () => queries.paymentsSinceBill(),
     now,
     prices,
     forecast,

@@ -45,8 +45,7 @@ export function networkApi({
   serveCall(api, HOUSEHOLD_ENDPOINTS.forecast, household.forecast);
   serveCall(api, HOUSEHOLD_ENDPOINTS.rates, household.rates);
   serveCall(api, HOUSEHOLD_ENDPOINTS.sums, household.sums);
-  serveCall(api, HOUSEHOLD_ENDPOINTS.communityTrades, household.communityTrades);
-  serveCall(api, HOUSEHOLD_ENDPOINTS.postings, household.postings);
+  serveCall(api, HOUSEHOLD_ENDPOINTS.balance, household.balance);
   serveCall(api, HOUSEHOLD_ENDPOINTS.street, household.street);
   serveCall(api, HOUSEHOLD_ENDPOINTS.lines, household.lines);
   serveCall(api, HOUSEHOLD_ENDPOINTS.proof, household.proof);

@@ -32,6 +32,11 @@ export const periodSums = z.object({
     .describe(
       "Amounts that are not part of the balance, present only in a grid-tied street with a currency. `saved` is the saving against the supplier alone, and `alone` is what the same energy would have cost (negative) or earned there. `directBought`, `directFedIn` and `directLate` estimate what the household settles with its own supplier, and `networkCharge` what it pays on shared energy. `wouldSave` is the saving that the street missed while it was not registered.",
     ),
+  posted: microCoinsText
+    .optional()
+    .describe(
+      "The part of `coins.payment` that is no payment, but brought the ledger in line with the bills.",
+    ),
 });
 export type PeriodSums = InferReadonly<typeof periodSums>;
 
@@ -42,30 +47,26 @@ export const sumsView = z.object({
 });
 export type SumsView = InferReadonly<typeof sumsView>;
 
-export const communityTradesView = z.object({
-  schema: z.literal("edso.household-community-trades/1"),
-  amounts: z
-    .array(microCoinsText)
-    .describe(
-      "For each period, how much energy and fees changed the balance while the street was a registered or unregistered community. A time counts as 0 if the household has received a bill for it, once the treasurer has taken it out of the ledger, or if its policies are pruned.",
-    ),
-  takenOut: z
-    .array(microCoinsText)
-    .describe("The same for the times that the treasurer has taken out of the ledger."),
+export const balanceView = z.object({
+  schema: z.literal("edso.household-balance/1"),
+  balance: microCoinsText.describe(
+    "The closing balance of the newest bill, plus the energy and the payments since. A debt is negative.",
+  ),
+  notDue: microCoinsText.describe(
+    "The trades that the balance leaves out, because the street was a registered or unregistered community.",
+  ),
+  bill: z
+    .object({
+      to: z.int().describe("The first interval after the bill's period."),
+      balance: microCoinsText.describe("Its closing balance."),
+      paidSince: microCoinsText.describe("The payments since, less the payouts."),
+    })
+    .nullable()
+    .describe("The newest bill. If the gateway has received none, the balance follows the ledger's."),
+  receivesBills: z.boolean().describe("False before protocol version 6, so that the balance is provisional."),
   isComplete,
 });
-export type CommunityTradesView = InferReadonly<typeof communityTradesView>;
-
-export const postingsView = z.object({
-  schema: z.literal("edso.household-postings/1"),
-  amounts: z
-    .array(microCoinsText)
-    .describe(
-      "For each period, the part of `coins.payment` in its sums that is no payment, but brought the balance in line with the bills.",
-    ),
-  isComplete,
-});
-export type PostingsView = InferReadonly<typeof postingsView>;
+export type BalanceView = InferReadonly<typeof balanceView>;
 
 const isSilent = z.boolean().describe("True if the home had no reading in the whole period.");
 

@@ -3,14 +3,7 @@ import * as z from "zod";
 import { formatLineRef, type LineRef, parseLineRef } from "../../core/ledger/reports/lineRef.ts";
 import { jsonResponse, type RequestOf, type ResponseOf, type UrlRequestFormat } from "../endpoint.ts";
 import { get } from "../endpoints.ts";
-import type {
-  CommunityTradesView,
-  LinesView,
-  PostingsView,
-  ProofView,
-  StreetView,
-  SumsView,
-} from "./accounts.ts";
+import type { BalanceView, LinesView, ProofView, StreetView, SumsView } from "./accounts.ts";
 import type { ForecastView } from "./forecast.ts";
 import type { DayPricesView, NowView } from "./now.ts";
 import type { RatesView } from "./rates.ts";
@@ -92,17 +85,11 @@ export const HOUSEHOLD_ENDPOINTS = {
     asked: PERIOD_BOUNDARIES,
     answer: jsonResponse("edso.household-sums/1"),
   }),
-  communityTrades: get<readonly number[], CommunityTradesView>({
-    path: "/api/v1/household/community-trades",
-    says: "Returns the part of the balance that the street's bills leave out, for the periods between the given boundaries.",
-    asked: PERIOD_BOUNDARIES,
-    answer: jsonResponse("edso.household-community-trades/1"),
-  }),
-  postings: get<readonly number[], PostingsView>({
-    path: "/api/v1/household/postings",
-    says: "Returns the amounts that were billed outside the ledger and then posted to it, for the periods between the given boundaries.",
-    asked: PERIOD_BOUNDARIES,
-    answer: jsonResponse("edso.household-postings/1"),
+  balance: get<void, BalanceView>({
+    path: "/api/v1/household/balance",
+    says: "Returns what the household owes or is owed now.",
+    asked: { in: "nothing" },
+    answer: jsonResponse("edso.household-balance/1"),
   }),
   street: get<IntervalRange, StreetView>({
     path: "/api/v1/household/street",

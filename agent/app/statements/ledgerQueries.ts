@@ -5,10 +5,9 @@
  */
 
 import type {
-  CommunityTradesView,
+  BalanceView,
   LinesView,
   PeriodSums,
-  PostingsView,
   ProofView,
   StreetView,
   SumsView,
@@ -17,21 +16,24 @@ import type { IntervalRange } from "../../api/household/endpoints.ts";
 import type { ForecastView } from "../../api/household/forecast.ts";
 import type { Bill } from "../../api/printed/bills.ts";
 import { LruCache } from "../../base/lruCache.ts";
+import { totalOf } from "../../base/totalOf.ts";
 import { Turns } from "../../base/turns.ts";
 import type { LineRef } from "../../core/ledger/reports/lineRef.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { HouseholdSums } from "../../history/totals/householdTotals.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
+import { isOffLedger } from "../accounts/books/reservedTexts.ts";
+import type { LedgerPayment } from "../accounts/street/currentBalance.ts";
 import { AppError } from "../failures/appError.ts";
-import type { PostingSearch } from "./communityTimes.ts";
+import type { OwnPast } from "./ownBalance.ts";
 import { type LedgerApi, type LedgerHead, OwnLedger } from "./ownLedger.ts";
 import { ownLines, ownProof } from "./ownLines.ts";
 import { OwnTotals } from "./ownTotals.ts";
 import { advanceBalances, type Balances, forecastOf } from "./streetForecast.ts";
 import {
-  addPostings,
   addStreetTrades,
   advance,
+  advancePayments,
   advanceSums,
   type StreetTrades,
   streetTradesView,
@@ -72,10 +74,9 @@ export class LedgerQueries {
   /** The chain id and household name that the cached sums belong to. */
   #of = "";
   #sums = new LruCache<string, Tally<HouseholdSums>>(MAX_SUMS);
-  #posted = new LruCache<string, Tally<bigint>>(MAX_SUMS);
+  #payments = new LruCache<string, Tally<LedgerPayment[]>>(MAX_SUMS);
   #streetTrades = new LruCache<string, Tally<StreetTrades>>(MAX_STREET_TRADES);
   #balances: Balances = { from: 0, wh: [] };
-  #postings: PostingSearch = { upTo: null, postings: [] };
 
   constructor(modules: LedgerQueriesModules) {
     this.#modules = modules;
@@ -83,64 +84,37 @@ export class LedgerQueries {
 
   sums(boundaries: readonly number[]): Promise<SumsView> {
     return this.#inTurn(async (ledger, atMs) => {
+      const past = this.#pastOf(ledger, atMs);
       const periods: PeriodSums[] = [];
-      const totals = new OwnTotals(this.#modules.totals, ledger);
-      let isComplete = true;
       for (const [at, to] of boundaries.slice(1).entries()) {
-        const tally = this.#tallyOf(boundaries[at] ?? to, to);
-        if (!(await advanceSums(ledger, totals, tally, { to, atMs }))) isComplete = false;
-        periods.push(tally.value.view());
+        const period = { from: boundaries[at] ?? to, to };
+        const sums = await past.sums(period);
+
+        // The totals count a posting as a payment.
+        const payments = sums.coins.has("payment") ? await past.payments(period) : [];
+        const postings = payments.filter(({ reason }) => isOffLedger({ text: reason }));
+        const posted = totalOf(postings, ({ amount }) => amount);
+        periods.push({ ...sums.view(), ...(posted !== 0n && { posted: `${posted}` }) });
       }
-      return { schema: "edso.household-sums/1", periods, isComplete };
+      return { schema: "edso.household-sums/1", periods, isComplete: past.isComplete() };
     });
   }
 
-  communityTrades(boundaries: readonly number[]): Promise<CommunityTradesView> {
+  balance(): Promise<BalanceView> {
     return this.#inTurn(async (ledger, atMs) => {
       // Only Money needs the billing code.
-      const { unbilledCommunityTimes } = await import("./communityTimes.ts");
-      const household = { keys: ledger.keys, bills: () => this.#modules.bills(ledger.keys) };
-      const times = await unbilledCommunityTimes(await ledger.states(), household, this.#postings);
-      const totals = new OwnTotals(this.#modules.totals, ledger);
-      const view = { pending: [] as string[], takenOut: [] as string[] };
-      let isComplete = true;
-
-      for (const kind of ["pending", "takenOut"] as const)
-        for (const period of periodsBetween(boundaries)) {
-          let amount = 0n;
-          for (const { from, to } of partsWithin(times[kind], period)) {
-            const tally = this.#tallyOf(from, to);
-            if (!(await advanceSums(ledger, totals, tally, { to, atMs }))) isComplete = false;
-            amount += tradedIn(tally.value);
-          }
-          view[kind].push(`${amount}`);
-        }
-
-      const { pending: amounts, takenOut } = view;
-      return { schema: "edso.household-community-trades/1", amounts, takenOut, isComplete };
+      const { ownBalance } = await import("./ownBalance.ts");
+      const past = this.#pastOf(ledger, atMs);
+      const view = await ownBalance(ledger, await this.#modules.bills(ledger.keys), past);
+      return { schema: "edso.household-balance/1", ...view, isComplete: past.isComplete() };
     });
   }
 
-  postings(boundaries: readonly number[]): Promise<PostingsView> {
+  /** Returns the payments since the newest bill that one time slice finds. Later calls continue the search. */
+  paymentsSinceBill(): Promise<readonly LedgerPayment[]> {
     return this.#inTurn(async (ledger, atMs) => {
-      const totals = new OwnTotals(this.#modules.totals, ledger);
-      const amounts: string[] = [];
-      let isComplete = true;
-
-      for (const { from, to } of periodsBetween(boundaries)) {
-        const sums = this.#tallyOf(from, to);
-        if (!(await advanceSums(ledger, totals, sums, { to, atMs }))) isComplete = false;
-
-        // The totals count a posting as a payment, so only a period with payments needs its blocks.
-        const posted = this.#posted.get(`${from}-${to}`) ?? { upTo: from, value: 0n };
-        if (sums.value.coins.has("payment")) {
-          if (!(await advance(ledger, posted, { to, atMs }, addPostings))) isComplete = false;
-          this.#posted.set(`${from}-${to}`, posted);
-        }
-        amounts.push(`${posted.value}`);
-      }
-
-      return { schema: "edso.household-postings/1", amounts, isComplete };
+      const { paymentsSinceBill } = await import("./ownBalance.ts");
+      return paymentsSinceBill(ledger, await this.#modules.bills(ledger.keys), this.#pastOf(ledger, atMs));
     });
   }
 
@@ -177,10 +151,27 @@ export class LedgerQueries {
     return this.#inTurn((ledger) => ownProof(ledger, this.#modules.agent, ref));
   }
 
-  #tallyOf(from: number, to: number): Tally<HouseholdSums> {
-    const tally = this.#sums.get(`${from}-${to}`) ?? { upTo: from, value: new HouseholdSums() };
-    this.#sums.set(`${from}-${to}`, tally);
-    return tally;
+  /** Returns a reader that continues the cached tallies until `atMs`, and notes whether all of them got to their end. */
+  #pastOf(ledger: OwnLedger, atMs: number): OwnPast & { isComplete(): boolean } {
+    // Each reader of the totals moves only forwards in time.
+    const totals = new OwnTotals(this.#modules.totals, ledger);
+    const paymentTotals = new OwnTotals(this.#modules.totals, ledger);
+    let isComplete = true;
+    return {
+      sums: async ({ from, to }) => {
+        const tally = this.#sums.get(`${from}-${to}`) ?? { upTo: from, value: new HouseholdSums() };
+        this.#sums.set(`${from}-${to}`, tally);
+        if (!(await advanceSums(ledger, totals, tally, { to, atMs }))) isComplete = false;
+        return tally.value;
+      },
+      payments: async ({ from, to }) => {
+        const tally = this.#payments.get(`${from}-${to}`) ?? { upTo: from, value: [] };
+        this.#payments.set(`${from}-${to}`, tally);
+        if (!(await advancePayments(ledger, paymentTotals, tally, { to, atMs }))) isComplete = false;
+        return tally.value;
+      },
+      isComplete: () => isComplete,
+    };
   }
 
   async #inTurn<Answer>(read: (ledger: OwnLedger, untilMs: number) => Promise<Answer>): Promise<Answer> {
@@ -206,27 +197,10 @@ export class LedgerQueries {
       this.#of = of;
       this.#streetTrades = new LruCache(MAX_STREET_TRADES);
       this.#sums = new LruCache(MAX_SUMS);
-      this.#posted = new LruCache(MAX_SUMS);
+      this.#payments = new LruCache(MAX_SUMS);
       this.#balances = { from: 0, wh: [] };
-      this.#postings = { upTo: null, postings: [] };
     }
     await this.#ledger.follow(head);
     return this.#ledger;
   }
-}
-
-/** Returns the change of the balance without payments and credits, which count whenever they were made. */
-function tradedIn({ coins }: HouseholdSums): bigint {
-  const traded = [...coins].filter(([kind]) => kind !== "payment" && kind !== "issued");
-  return traded.reduce((sum, [, amount]) => sum + amount, 0n);
-}
-
-function periodsBetween(boundaries: readonly number[]): readonly IntervalRange[] {
-  return boundaries.slice(1).map((to, at) => ({ from: boundaries[at] ?? to, to }));
-}
-
-function partsWithin(times: readonly IntervalRange[], period: IntervalRange): readonly IntervalRange[] {
-  return times
-    .map(({ from, to }) => ({ from: Math.max(from, period.from), to: Math.min(to, period.to) }))
-    .filter(({ from, to }) => from < to);
 }

@@ -1,17 +1,17 @@
 /** Adds up a period block by block. Settled data never changes, so a tally can resume where it stopped. */
 import type { StreetView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
-import { totalOf } from "../../base/totalOf.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { filteredBlockLines } from "../../core/ledger/reports/filteredBlock.ts";
-import type { HouseholdSums } from "../../history/totals/householdTotals.ts";
-import { isOffLedger } from "../accounts/books/reservedTexts.ts";
-import { lineFigures } from "./lineFacts.ts";
+import { HouseholdSums } from "../../history/totals/householdTotals.ts";
+import type { LedgerPayment } from "../accounts/street/currentBalance.ts";
 import type { Entry, OwnLedger } from "./ownLedger.ts";
 import type { OwnTotals } from "./ownTotals.ts";
 
 /** Limits the response, because 200 homes could form 40,000 trading pairs in a day. */
 const MAX_PAIRS = 400;
+/** One step of the search for payments covers a day of quarter hours, so that it ends within a time slice. */
+const SEARCHED_INTERVALS = 96;
 
 /** The sum of a period's intervals before `upTo`. */
 export type Tally<Value> = { upTo: number; value: Value };
@@ -67,18 +67,21 @@ export async function advanceSums(
   return tally.upTo >= end;
 }
 
-/** Adds the amounts with which a block brings the household's balance in line with its bills. */
-export function addPostings(
-  sum: bigint,
-  { filtered }: Entry,
-  period: IntervalRange,
+/** Works like {@link advance} for the household's payments, and reads only the blocks that the totals point to. */
+export async function advancePayments(
   ledger: OwnLedger,
-): bigint {
-  const postings = filteredBlockLines(filtered, ledger.keys, ledger.streetHistory)
-    .filter(({ kind, booked }) => kind === "payment" && period.from <= booked && booked < period.to)
-    .map(lineFigures)
-    .filter(({ reason }) => isOffLedger({ text: reason ?? "" }));
-  return sum + totalOf(postings, ({ change }) => BigInt(change));
+  totals: OwnTotals,
+  tally: Tally<LedgerPayment[]>,
+  until: { readonly to: number; readonly atMs: number },
+): Promise<boolean> {
+  const end = Math.min(until.to, ledger.end);
+  tally.upTo = Math.max(tally.upTo, ledger.context.genesis.firstInterval);
+  while (tally.upTo < end && performance.now() < until.atMs) {
+    const to = Math.min(end, tally.upTo + SEARCHED_INTERVALS);
+    tally.value.push(...(await paymentsIn(ledger, totals, { from: tally.upTo, to })));
+    tally.upTo = to;
+  }
+  return tally.upTo >= end;
 }
 
 /** Adds a block's trades between homes to `trades`. Pruned blocks add nothing. */
@@ -126,6 +129,31 @@ export function streetTradesView(
     pairs: pairs.filter(({ from, to }, at) => at < MAX_PAIRS || from === own || to === own),
     tradedWh: pairs.reduce((sum, { wh }) => sum + wh, 0),
   };
+}
+
+/** Halves a period with a payment until one interval is left, because the totals lack a payment's text. */
+async function paymentsIn(
+  ledger: OwnLedger,
+  totals: OwnTotals,
+  { from, to }: IntervalRange,
+): Promise<readonly LedgerPayment[]> {
+  const sums = { upTo: from, value: new HouseholdSums() };
+  await advanceSums(ledger, totals, sums, { to, atMs: Number.POSITIVE_INFINITY });
+  if (!sums.value.coins.has("payment")) return [];
+
+  if (to - from > 1) {
+    const middle = Math.floor((from + to) / 2);
+    const earlier = await paymentsIn(ledger, totals, { from, to: middle });
+    return [...earlier, ...(await paymentsIn(ledger, totals, { from: middle, to }))];
+  }
+
+  const { filtered } = await ledger.entryFrom(from);
+  return filteredBlockLines(filtered, ledger.keys, ledger.streetHistory).flatMap(
+    ({ payment, booked, amount }) =>
+      payment && booked === from
+        ? { sequence: payment.sequence, reason: payment.reason, interval: booked, amount }
+        : [],
+  );
 }
 
 function within({ body }: Block, { from, to }: IntervalRange) {

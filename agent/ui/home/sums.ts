@@ -1,6 +1,7 @@
 /** Groups and rounds a period's sums for display. */
 import type { PeriodSums } from "../../api/household/accounts.ts";
 import type { HomeView } from "../../api/household/now.ts";
+import { addTo } from "../../core/integers.ts";
 import { type KindSum, periodMoney, sumOfKinds } from "../../core/ledger/reports/periodMoney.ts";
 import { roundedCoins } from "../../core/market/coins.ts";
 
@@ -57,7 +58,7 @@ export function energyOf(sums: PeriodSums, side: Side): number {
  * Returns a period's money. Each figure is its exact amount, rounded once, so it is the same wherever it appears. As on a
  * bill, a row `rounding` makes a list add up to its rounded total.
  */
-export function moneyOf({ coins, offLedger = {} }: PeriodSums, digits: number): Money {
+export function moneyOf({ coins, offLedger = {}, posted }: PeriodSums, digits: number): Money {
   const exact = (amounts: Readonly<Record<string, string>>) =>
     new Map(Object.entries(amounts).map(([name, micro]) => [name, BigInt(micro)]));
   const round = (micro: bigint | string) => Number(roundedCoins(BigInt(micro), digits));
@@ -67,7 +68,11 @@ export function moneyOf({ coins, offLedger = {} }: PeriodSums, digits: number): 
     return rest === 0 ? rows : [...rows, ["rounding", rest]];
   };
 
-  const { street, supplier, earned, paid } = periodMoney(exact(coins), exact(offLedger));
+  // Nobody has paid a posting, and the bills list what it is for.
+  const money = exact(coins);
+  if (posted !== undefined) addTo(money, "payment", -BigInt(posted));
+
+  const { street, supplier, earned, paid } = periodMoney(money, exact(offLedger));
   const { saved, wouldSave } = offLedger;
   return {
     street: rowsOf(street),
@@ -125,12 +130,14 @@ export function mergeSums(periods: readonly PeriodSums[]): PeriodSums {
     return sums;
   };
   const count = (field: "intervals" | "missing") => total(periods.map((period) => period[field]));
+  const posted = periods.reduce((sum, period) => sum + BigInt(period.posted ?? 0), 0n);
   return {
     intervals: count("intervals"),
     missing: count("missing"),
     energyWh,
     coins: amounts("coins"),
     offLedger: amounts("offLedger"),
+    ...(posted !== 0n && { posted: `${posted}` }),
   };
 }
 

@@ -1,14 +1,15 @@
 /** A household's own bills and credit notes, and how to pay what is open. */
 
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { OwnBill, OwnBillsView, OwnTransfer } from "../../app/accounts/delivery/ownBills.ts";
 import { inGroupsOfFour } from "../../input/bankIdentifiers.ts";
 import { right } from "../frame/session.ts";
 import { type Answer, askHousehold } from "../gateway.ts";
 import { Button } from "../shared/form.tsx";
 import { dateText, isolateName, money } from "../shared/format.ts";
-import { usePolledQuery } from "../shared/query.ts";
+import { usePolling } from "../shared/polling.ts";
+import { useQuery } from "../shared/query.ts";
 import { type Column, Table } from "../shared/table.tsx";
 import { translated } from "../shared/translated.ts";
 import { de } from "./texts/de.ts";
@@ -18,6 +19,8 @@ type Currency = Pick<OwnBill, "currency" | "digits">;
 
 const BILLS_API = "/page/v1/bills";
 const REFRESH_MS = 60_000;
+/** The new states of the bills arrive some seconds after the block that changed the accounts. */
+const BEHIND_REFRESH_MS = 3_000;
 /** Bills that are not paid are always shown. */
 const SHOWN_AT_FIRST = 3;
 
@@ -25,11 +28,23 @@ const t = translated({ en, de });
 const days = dateText({ dateStyle: "medium", timeZone: "UTC" });
 const instants = dateText({ dateStyle: "medium", timeStyle: "short" });
 
-/** Returns null unless the owner is signed in and has bills. */
-export function useOwnBills(): OwnBillsView | null {
+/**
+ * Returns null unless the owner is signed in and has bills.
+ *
+ * @param height the newest block, which may have recorded a payment
+ */
+export function useOwnBills(height: number): OwnBillsView | null {
   const read = async (): Promise<Answer<OwnBillsView | null>> =>
     right.value === "change" ? askHousehold(BILLS_API) : { kind: "done", value: null };
-  const { value, failure } = usePolledQuery(read, REFRESH_MS);
+  const { value, failure, reload } = useQuery(`${height}`, read);
+  usePolling(reload, REFRESH_MS);
+  useEffect(() => {
+    const timer = value?.isBehind
+      ? setTimeout(() => document.hidden || reload(), BEHIND_REFRESH_MS)
+      : undefined;
+    return () => clearTimeout(timer);
+  }, [value]);
+
   const hasEnded = failure?.kind === "refused" && failure.refusal.code === "PAGE_NOT_SIGNED_IN";
   return right.value === "change" && !hasEnded ? value : null;
 }

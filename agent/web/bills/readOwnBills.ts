@@ -11,7 +11,8 @@ import {
 import type { PageModules } from "../pageModules.ts";
 
 export async function readOwnBills(modules: PageModules): Promise<OwnBillsView | null> {
-  return ownBillsView(await placeOf(modules), modules.clock.nowMs());
+  const place = await placeOf(modules);
+  return ownBillsView(place, modules.clock.nowMs(), await modules.household.paymentsSinceBill());
 }
 
 export async function ownBillPdf(modules: PageModules, hash: string): Promise<NamedFile | null> {

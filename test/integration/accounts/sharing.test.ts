@@ -5,15 +5,13 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
-import { LedgerQueries } from "../../../agent/app/statements/ledgerQueries.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
-import { TotalsFiles } from "../../../agent/history/totals/totalsFiles.ts";
-import { paidIn, withoutPostings } from "../../../agent/ui/home/dueAmounts.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
 import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
 import { type BilledStreet, HOUR_MS, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
 import { dated, euros, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
+import { dashboardQueries } from "../../support/accounts/dashboardQueries.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { agentClient } from "../../support/commands/agentClient.ts";
 import { signPolicy } from "../../support/ledger/testPolicy.ts";
@@ -102,26 +100,19 @@ test("the first bills after a community open without its charges, and the ledger
 
       const { figures, terms } = earlier[2]!;
       const listed = async () => /^ *0002 .*/m.exec(await ok("street households"))?.[0] ?? "";
-      const whole = [0, hourAt(day(7))];
-      const dashboard = () => dashboardOf(billed, directory, earlier);
-      const leftOut = async () => (await dashboard().communityTrades(whole)).amounts[0];
+      const shown = (bills: readonly Bill[]) => dashboardOf(billed, directory, bills).balance();
       assert.match(await listed(), ` ${euros(figures.dueCents)}`);
-      assert.is(await leftOut(), earlier[2]?.offLedgerMicroCoins);
+      assert.is((await shown(earlier)).balance, `-${figures.dueMicroCoins}`);
 
       // The payment takes the community's time out of the ledger, so it must not be left out a second time.
       await pay(dated(day(6), entryOf(euros(figures.dueCents), transactionOf(terms?.reference ?? ""))));
       assert.is(owed()[0], 0);
       assert.not.match(await listed(), /\d\.\d\d/);
-      assert.is(await leftOut(), "0");
-      const withoutBills = await dashboardOf(billed, directory, []).communityTrades(whole);
-      assert.equal([withoutBills.amounts, withoutBills.takenOut], [["0"], [earlier[2]?.offLedgerMicroCoins]]);
+      const rest = `${BigInt(figures.dueCents * 10_000) - BigInt(figures.dueMicroCoins)}`;
+      assert.equal([(await shown(earlier)).balance, (await shown([])).balance], [rest, rest]);
 
       // The household has paid its bill, and not the posting that came with the payment.
-      const days = [hourAt(day(5)), hourAt(day(6)), hourAt(day(7))];
-      const { amounts } = await dashboard().postings(days);
-      const { periods } = await dashboard().sums(days);
-      const paid = periods.map((sums, at) => paidIn(withoutPostings(sums, amounts[at]!)));
-      assert.equal(paid, [0, figures.dueCents * 10_000]);
+      assert.is((await shown(earlier)).bill?.paidSince, `${figures.dueCents * 10_000}`);
     },
     { ...PLAN, until: day(6) },
   ));
@@ -146,11 +137,12 @@ test("balances leave out a time as a community until it has bills, and a joint d
           runs.flat().reduce((sum, bill) => (bill.account === account ? sum + chargesOf(bill) : sum), 0n);
         const api = agentClient(join(directory, "agent.sock"));
 
-        const edges = [0, hourAt(day(2)), hourAt(day(4)), hourAt(day(5))];
         assert.ok(charged("0002", unregistered) > 10_000n);
-        const leftOut = async (bills: readonly Bill[]) =>
-          (await dashboardOf(billed, directory, bills).communityTrades(edges)).amounts;
-        assert.equal(await leftOut([]), ["0", `${-charged("0002", unregistered)}`, "0"]);
+        const shown = async (bills: readonly Bill[]) => {
+          const { balance, notDue } = await dashboardOf(billed, directory, bills).balance();
+          return [-BigInt(balance), -BigInt(notDue)];
+        };
+        assert.equal(await shown([]), [charged("0002", early, joint), charged("0002", unregistered)]);
 
         await withWebUi(billed.street, { api, directory }, async ({ manager }) => {
           const assertOwed = async (unbillable: unknown, ...runs: (readonly Bill[])[]) => {
@@ -162,7 +154,8 @@ test("balances leave out a time as a community until it has bills, and a joint d
           await assertOwed([{ from: day(2), to: day(4) }], early, joint);
           const issued = await billsOf(2, 4, "--out", out, "--yes");
           await assertOwed(undefined, early, unregistered, joint);
-          assert.equal(await leftOut(issued), ["0", "0", "0"], "the household owes what was billed");
+          const all = charged("0002", early, unregistered, joint);
+          assert.equal(await shown(issued), [all, 0n], "the household owes what was billed");
         });
 
         // A buyer saves the difference to the supplier's price of 0.32 on each kWh from a neighbour.
@@ -184,14 +177,15 @@ test("the posting of an earlier bill's adjustment does not make a later time as 
       await ok(`books adjust 4 --charge 7 --text Repair --yes`);
       const issued = await bills(`2 4 --from ${day(1)} --to ${day(2)}`);
       const dashboard = () => dashboardOf(billed, directory, issued);
-      const whole = [0, hourAt(day(7))];
-      const { amounts } = await dashboard().communityTrades(whole);
-      assert.ok(BigInt(amounts[0]!) < 0n);
+      const before = await dashboard().balance();
+      assert.ok(BigInt(before.notDue) < 0n);
 
       const { figures, terms } = issued[0]!;
       await pay(dated(day(5), entryOf(euros(figures.dueCents), transactionOf(terms?.reference ?? ""))));
-      assert.equal((await dashboard().postings(whole)).amounts, ["-5000000"]);
-      assert.equal((await dashboard().communityTrades(whole)).amounts, amounts);
+      assert.is((await dashboard().sums([0, hourAt(day(7))])).periods[0]?.posted, "-5000000");
+      const after = await dashboard().balance();
+      assert.is(after.notDue, before.notDue);
+      assert.is(Number(after.balance) - Number(before.balance), figures.dueCents * 10_000);
     },
     { ...PLAN, transactions: answered([2, "unregistered"], [4, "joint"]) },
   ));
@@ -209,24 +203,22 @@ test("a time as a community is left out only once, also when bills are cancelled
       };
       const post = (amount: string) =>
         pay(dated(day(5), entryOf(amount, transactionOf(received[0]?.terms?.reference ?? ""))));
-      const days = [2, 3, 4].map((number) => hourAt(day(number)));
-      const isLeftOut = async () =>
-        (await dashboardOf(billed, directory, received).communityTrades(days)).amounts
-          .map(Number)
-          .map(Boolean);
+      const owed = async () => -BigInt((await dashboardOf(billed, directory, received).balance()).balance);
+      const lastDay = chargesOf((await bills(`2 --from ${day(4)} --to ${day(5)} --draft`)).at(-1)!);
 
       // The treasurer bills the first of two unregistered days by mistake.
       await issue(1);
+      const firstDay = chargesOf(received[0]!);
       await issue(2);
       await cancel(2);
-      assert.equal(await isLeftOut(), [true, true]);
+      assert.is(await owed(), firstDay + lastDay);
       await post("1.00");
-      assert.equal(await isLeftOut(), [false, true], "the posting has taken out the cancelled day");
+      assert.is(await owed(), firstDay + lastDay - 1_000_000n, "the posting has taken out the cancelled day");
 
       await issue(4);
       await post("2.00");
       await cancel(4);
-      assert.equal(await isLeftOut(), [false, false], "the replaced bill's posting is still on the ledger");
+      assert.is(await owed(), firstDay - 3_000_000n, "the replaced bill's posting is still on the ledger");
     },
     { ...PLAN, transactions: answered([2, "unregistered"], [4, "joint"]) },
   ));
@@ -279,28 +271,13 @@ test("a bill warns of late energy from the time as a community", () =>
   ));
 
 /** Returns the queries of account 2's dashboard, whose gateway has received its own ones of these bills. */
-function dashboardOf({ street }: BilledStreet, directory: string, issued: readonly Bill[]) {
-  const agent = agentClient(join(directory, "agent.sock"));
-  const standing = async () => {
-    const { ledger } = await agent.status();
-    return { context: street.context, head: { name: "dep2", ...ledger, blockHash: ledger.head } };
-  };
-  const bills = async () => issued.filter(({ account }) => account === "0002");
-  const queries = new LedgerQueries({ agent, totals: new TotalsFiles(directory), standing, bills });
-
-  const completed =
-    <View extends { readonly isComplete: boolean }>(ask: (edges: readonly number[]) => Promise<View>) =>
-    async (edges: readonly number[]) => {
-      for (;;) {
-        const view = await ask(edges);
-        if (view.isComplete) return view;
-      }
-    };
-  return {
-    communityTrades: completed((edges) => queries.communityTrades(edges)),
-    postings: completed((edges) => queries.postings(edges)),
-    sums: completed((edges) => queries.sums(edges)),
-  };
+function dashboardOf(billed: BilledStreet, directory: string, issued: readonly Bill[]) {
+  return dashboardQueries(
+    billed,
+    directory,
+    "dep2",
+    issued.filter(({ account }) => account === "0002"),
+  );
 }
 
 /** Adds up a bill's own lines. A line for an earlier bill fails the test. */

@@ -227,7 +227,7 @@ test("without a password, a ledger with flats opens only the routes that describ
       });
       return opened;
     });
-  const own = ["prices", "sums", "community-trades", "postings"].map((name) => `/api/v1/household/${name}`);
+  const own = ["prices", "sums", "balance"].map((name) => `/api/v1/household/${name}`);
   assert.equal(await openedBy(true, "supplier"), own);
   assert.equal(await openedBy(false, "0031"), own, "the flats were retired");
   assert.equal(await openedBy(null, "supplier"), own, "the agent does not respond");

@@ -68,7 +68,7 @@ export async function withFakeHome(browser: Chromium, home: FakeHome): Promise<T
       serve: (real) => {
         const api = networkApi({
           version: "",
-          household: { ...real, ...home.figures, forecast, communityTrades, postings },
+          household: { ...real, ...home.figures, forecast, balance },
           socketPath: () => directory,
         });
         // The fake agent has no socket to which this call could be forwarded.
@@ -99,14 +99,11 @@ async function setPassword(tab: Tab, code: string | null): Promise<void> {
   await tab.evaluate("location.hash = '#/now'");
 }
 
-/** The fake agent has no states, and its street has never changed its answer about sharing. */
-async function communityTrades(edges: readonly number[]): ReturnType<HouseholdApi["communityTrades"]> {
-  const amounts = edges.slice(1).map(() => "0");
-  return { schema: "edso.household-community-trades/1", amounts, takenOut: amounts, isComplete: true };
-}
-
-async function postings(edges: readonly number[]): ReturnType<HouseholdApi["postings"]> {
-  return { schema: "edso.household-postings/1", amounts: edges.slice(1).map(() => "0"), isComplete: true };
+/** The fake agent has no states, and its home has no bills. */
+async function balance(): ReturnType<HouseholdApi["balance"]> {
+  const own = ACCOUNTS.accounts.find(({ name }) => name === WELL.name)?.balance ?? "0";
+  const view = { balance: own, notDue: "0", bill: null, receivesBills: true, isComplete: true };
+  return { schema: "edso.household-balance/1", ...view };
 }
 
 /** Runs the product's forecast on made-up homes, whose days begin at midnight of Vienna's summer time. */

@@ -1,6 +1,6 @@
 /**
  * Finds what bills have charged beyond the ledger: fees, adjustments and the conversion of a currency. Posting it
- * keeps the balances on the ledger, which dashboards and credit limits use, equal to those of the bills.
+ * keeps the balances on the ledger, which the credit limits use, equal to those of the bills.
  *
  * @source docs/reference/accounts.md, "The ledger's balances"
  */
@@ -23,14 +23,24 @@ export function unpostedAfter(
 ): readonly Unposted[] {
   const { account, offLedgerMicroCoins = "0", figures } = bill;
   const since = movements.filter(({ atMs }) => atMs >= figures.toMs);
-  const day = dayOf(bill, { settings });
-  // The ledger has a payment in a former currency at its face value.
-  const former = since.filter((one) => !isOffLedger(one) && one.date < day);
   const amount =
     BigInt(offLedgerMicroCoins) +
-    totalOf(former, (one) => converted(settings, one.amount, one.date, day) - one.amount) -
+    conversionSince(bill, movements, settings) -
     totalOf(since.filter(isOffLedger), (one) => one.amount);
   return amount === 0n ? [] : [{ account, amount }];
+}
+
+/** The ledger has a payment in a former currency at its face value. Returns what those since a bill add to the debt. */
+export function conversionSince(
+  bill: Bill,
+  movements: readonly Movement[],
+  settings: Valuation["settings"],
+): bigint {
+  const day = dayOf(bill, { settings });
+  const former = movements.filter(
+    (one) => one.atMs >= bill.figures.toMs && !isOffLedger(one) && one.date < day,
+  );
+  return totalOf(former, (one) => converted(settings, one.amount, one.date, day) - one.amount);
 }
 
 /** Like {@link unpostedAfter}, for the newest issued bills of some accounts. */

@@ -6,6 +6,7 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import type { TreasurerView } from "../../../api/treasurer.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { readOwnBillText, readReceivedList } from "../../../config/stored/deliveredBillsFiles.ts";
 import { readDisplayNames } from "../../../config/stored/displayNameFiles.ts";
 import type { Hash } from "../../../core/hash.ts";
@@ -14,11 +15,13 @@ import type { BillList, ListedBill, ReceivedList } from "../../../core/records/b
 import { printedNumber } from "../../../input/billNumbers.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { documentOf } from "../bills/documentOf.ts";
+import { centsOf } from "../bills/figures.ts";
 import { newestBill } from "../books/billStates.ts";
 import { timeOf } from "../books/movement.ts";
 import type { BillDocument } from "../document/billDocument.ts";
 import { type PaymentCode, paymentCodeOf, swissCodeOf } from "../document/paymentCode.ts";
 import { payeeOfBill } from "../payee.ts";
+import type { LedgerPayment } from "../street/currentBalance.ts";
 
 /** Amounts are in the currency's smallest unit, and a credit is negative. */
 export type OwnBill = Pick<ListedBill, "number" | "hash" | "date" | "openCents"> &
@@ -70,8 +73,16 @@ export type OwnBillsPlace = {
 
 type BillFiles = Omit<OwnBillsPlace, "standing">;
 
-/** Returns null unless this gateway has received a list under its present key. */
-export function ownBillsView(place: OwnBillsPlace, nowMs: number): OwnBillsView | null {
+/**
+ * Returns null unless this gateway has received a list under its present key.
+ *
+ * @param payments the household's recent payments on the ledger, which the list may not include yet
+ */
+export function ownBillsView(
+  place: OwnBillsPlace,
+  nowMs: number,
+  payments: readonly LedgerPayment[] = [],
+): OwnBillsView | null {
   const { dataDirectory } = place;
   const { self, treasurer, treasurerName } = place.standing;
   const received = readReceivedList(dataDirectory, self);
@@ -90,6 +101,7 @@ export function ownBillsView(place: OwnBillsPlace, nowMs: number): OwnBillsView 
     ? undefined
     : found.find(({ hash }) => hash === newestListed(list.bills)?.hash)?.bill;
   const previous = newestListed(found.filter(({ bill }) => bill.issuedMs !== newest?.issuedMs))?.bill;
+  const unlisted = payments.filter(({ sequence }) => sequence > list.sequence);
   return {
     currency: list.currency,
     digits: list.digits,
@@ -102,8 +114,8 @@ export function ownBillsView(place: OwnBillsPlace, nowMs: number): OwnBillsView 
       )
       .sort((one, other) => other.number - one.number),
     missing: list.bills.length - found.length,
-    transfer: newest === undefined ? null : transferOf(newest, previous, list),
-    isBehind: list.revision < (treasurer?.revisions[0].number ?? 0),
+    transfer: newest === undefined ? null : transferOf(newest, previous, lessPayments(list, unlisted)),
+    isBehind: unlisted.length > 0 || list.revision < (treasurer?.revisions[0].number ?? 0),
   };
 }
 
@@ -167,6 +179,18 @@ function ownBillOf(listed: ListedBill, bill: Bill, { currency, digits }: BillLis
     lastDay: dayAt(figures.toMs - 1),
     ...(isOverdue && { state: "overdue", date: laterDate(dueDate, 1) }),
   };
+}
+
+/** Stops asking for what has been paid since. Only the treasurer's next list can ask for more. */
+function lessPayments(list: BillList, payments: readonly LedgerPayment[]): BillList {
+  const paidCents = Math.max(
+    0,
+    centsOf(
+      totalOf(payments, ({ amount }) => amount),
+      list,
+    ),
+  );
+  return { ...list, transferCents: Math.max(0, list.transferCents - paidCents) };
 }
 
 /** The code asks for what is open now, which differs from the bill's own code after a part payment. */

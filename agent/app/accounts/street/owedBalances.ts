@@ -1,9 +1,4 @@
-/**
- * Computes what each household of a street owes now. That differs from the ledger's balance by the street's time as a
- * community, which no bill asks for, and by what the bills have charged beyond the ledger.
- *
- * @source docs/reference/bills.md, "Which periods can be billed"
- */
+/** Collects the facts for each household's current balance from the treasurer's accounts. */
 
 import { totalOf } from "../../../base/totalOf.ts";
 import { isAgentError } from "../../../core/errors.ts";
@@ -12,7 +7,8 @@ import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { type IntervalIndex, intervalIndex } from "../../../core/units.ts";
 import type { IssuedSeries } from "../bills/issuedSeries.ts";
 import { byAccount } from "../books/accountRecords.ts";
-import { unpostedAmounts } from "../books/offLedger.ts";
+import { conversionSince } from "../books/offLedger.ts";
+import { currentBalance } from "./currentBalance.ts";
 import type { Household } from "./households.ts";
 import { allPayments } from "./paymentsArchive.ts";
 import { sumParts } from "./periodCharges.ts";
@@ -35,25 +31,34 @@ export async function owedBalances(
     times.length + issued.entries.length > 0 ? await allPayments(street).catch(nullIfDamaged) : null;
   if (known === null) return balances;
 
-  const movementsOf = byAccount(known.payments.map((one) => movementOf(street, one)));
+  const paymentsOf = byAccount(known.payments);
   const balanceAt = balanceReader(street);
   for (const household of households) {
-    // The newest bill records by how much it differs from the ledger, which covers all time up to its end.
-    const { account } = household;
-    const unposted = await unpostedAmounts(issued, [account], movementsOf, settings);
-    let balance = balanceWithWaiting(street, household) - totalOf(unposted, ({ amount }) => amount);
+    const entry = issued.current(household.account).at(-1);
+    const bill = entry && (await issued.load(entry));
+    const billed = entry && bill ? { bill, to: entry.to } : null;
+    const payments = paymentsOf(household.account).filter(({ interval }) => interval >= (billed?.to ?? 0));
+    const movements = payments.map((one) => movementOf(street, one));
+    const conversion = billed ? conversionSince(billed.bill, movements, settings) : 0n;
 
-    // The balances at both ends of a later time need only the blocks since the nearest snapshots.
-    const start = Math.max(issued.current(account).at(-1)?.to ?? 0, ledger.base.nextInterval);
-    for (const { to, ...time } of times.filter((one) => one.to > start)) {
-      const from = intervalIndex(Math.max(time.from, start));
-      const paid = known.payments.filter(
-        (one) => one.account === account && from <= one.interval && one.interval < to,
-      );
+    // The balances at both ends of a period need only the blocks since the nearest snapshots.
+    const tradedIn = async ({ to, ...period }: Period) => {
+      const from = intervalIndex(Math.min(to, Math.max(period.from, ledger.base.nextInterval)));
+      if (from === to) return 0n;
+      const paid = payments.filter(({ interval }) => from <= interval && interval < to);
       const change = (await balanceAt(household, to)) - (await balanceAt(household, from));
-      balance -= change - totalOf(paid, ({ amount }) => amount);
-    }
-    balances.set(account, balance);
+      return change - totalOf(paid, ({ amount }) => amount);
+    };
+
+    const { balance } = await currentBalance({
+      billed,
+      ledgerBalance: balanceWithWaiting(street, household) - conversion,
+      changeSinceBill: null,
+      payments,
+      communityTimes: times,
+      tradedIn,
+    });
+    balances.set(household.account, balance);
   }
   return balances;
 }

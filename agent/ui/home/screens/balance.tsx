@@ -1,22 +1,27 @@
 /** The part of the Money screen that shows the household's balance, and what it means. */
 
 import type { VNode } from "preact";
-import type { CommunityTradesView } from "../../../api/household/accounts.ts";
+import type { BalanceView } from "../../../api/household/accounts.ts";
+import { payableCoins } from "../../../core/market/coins.ts";
 import { isCommunity } from "../../../core/membership/sharing.ts";
-import { amount, minorUnit, signedAmount } from "../../shared/format.ts";
-import { beginOf, intervalFrom } from "../calendar.ts";
-import { Figure, Section, waitingText } from "../components.tsx";
+import { amount, minorDigits, signedAmount } from "../../shared/format.ts";
+import { startOf } from "../calendar.ts";
+import { type Fact, Facts, Figure, Section, waitingText } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import type { LiveProps } from "../live.ts";
-import { t } from "../messages.ts";
+import { shortDay, t } from "../messages.ts";
 import { useLedger } from "../queries.ts";
-import { AmountDue } from "./amountDue.tsx";
 
-/** `isLead` is true if the balance is the screen's one large amount. */
-type Props = LiveProps & { readonly isLead: boolean };
+type Props = LiveProps & {
+  /** True if the balance is the screen's one large amount. */
+  readonly isLead: boolean;
+  /** Changes when a bill arrives, which happens between blocks. */
+  readonly billsKey: string;
+};
+type SinceBillProps = LiveProps & Readonly<{ bill: NonNullable<BalanceView["bill"]>; balance: number }>;
 type Account = NonNullable<LiveProps["live"]["home"]["account"]>;
 
-export function Balance({ live, isLead }: Props): VNode {
+export function Balance({ live, isLead, billsKey }: Props): VNode {
   const { account, sharing } = live.home;
   const texts = laterTexts.money;
   if (account === null)
@@ -25,10 +30,11 @@ export function Balance({ live, isLead }: Props): VNode {
         <p class="quiet">{t.unknown}</p>
       </Section>
     );
-  if (!isCommunity(sharing)) return <OwedBalance live={live} isLead={isLead} {...account} />;
+  if (!isCommunity(sharing))
+    return <CurrentBalance live={live} isLead={isLead} billsKey={billsKey} {...account} />;
   return (
     <Section title={texts.balances[sharing].title}>
-      <Amount value={signedAmount(account.balance)} isLead={isLead} />
+      <Amount value={signedAmount(payable(account.balance))} isLead={isLead} />
       <p class="quiet">{texts.balances[sharing].text}</p>
     </Section>
   );
@@ -39,13 +45,10 @@ export function Amount({ value, isLead }: Readonly<{ value: string; isLead: bool
   return isLead ? <Figure value={value} /> : <p class="amount">{value}</p>;
 }
 
-/** The ledger's balance includes the trades of a time as a community. The bills leave them out, and so does this. */
-function OwedBalance({ live, isLead, balance, creditLimit }: Props & Account): VNode {
-  const { street, todayMs, home } = live;
+/** Shows the amount that the gateway has computed, and how it follows from the newest bill. */
+function CurrentBalance({ live, isLead, billsKey, ...account }: Props & Account): VNode {
   const texts = laterTexts.money;
-  const month = intervalFrom(street, beginOf("month", todayMs));
-  const edges = [0, month, Math.max(month, (home.lastInterval ?? 0) + 1)];
-  const { value, code } = useLedger<CommunityTradesView>(live, `community-trades?edges=${edges}`, "not due");
+  const { value, code } = useLedger<BalanceView>(live, "balance", `balance ${billsKey}`);
   if (value === null)
     return (
       <Section title={texts.balance}>
@@ -53,24 +56,39 @@ function OwedBalance({ live, isLead, balance, creditLimit }: Props & Account): V
       </Section>
     );
 
-  const [beforeMonth = 0, inMonth = 0] = value.amounts.map(Number);
-  const notDue = beforeMonth + inMonth;
-  const owed = Number(balance) - notDue;
+  const balance = payable(value.balance);
+  const notDue = payable(value.notDue);
 
-  // The amount due is derived by undoing this month's trades, including those that a posting has already undone.
-  const [, takenOutInMonth = 0] = value.takenOut.map(Number);
+  // The ledger applies the credit limit to its own balance.
+  const limit = Number(value.balance) - Number(account.balance) - Number(account.creditLimit);
   return (
-    <>
-      <Section title={texts.balance}>
-        <Amount value={signedAmount(owed)} isLead={isLead} />
-        <p class="quiet">{owed < 0 ? texts.owing : texts.owed}</p>
-        {Math.abs(notDue) >= minorUnit() / 2 && <p class="quiet">{texts.notDue(signedAmount(notDue))}</p>}
-        {home.supplierPaidBy === "homes" && <p class="quiet">{texts.withoutSupplier}</p>}
-        {Number(balance) < 0 && creditLimit !== null && (
-          <p class="quiet">{t.money.limit(amount(-Number(creditLimit) - notDue))}</p>
-        )}
-      </Section>
-      <AmountDue live={live} notDue={beforeMonth - takenOutInMonth} />
-    </>
+    <Section title={texts.balance}>
+      <Amount value={signedAmount(balance)} isLead={isLead} />
+      <p class="quiet">{balance < 0 ? texts.owing : texts.owed}</p>
+      {value.bill && <SinceBill live={live} bill={value.bill} balance={balance} />}
+      {!value.receivesBills && <p class="quiet">{texts.withoutBills}</p>}
+      {notDue !== 0 && <p class="quiet">{texts.notDue(signedAmount(notDue))}</p>}
+      {live.home.supplierPaidBy === "homes" && <p class="quiet">{texts.withoutSupplier}</p>}
+      {Number(account.balance) < 0 && account.creditLimit !== null && (
+        <p class="quiet">{t.money.limit(amount(limit))}</p>
+      )}
+    </Section>
   );
+}
+
+function SinceBill({ live, bill, balance }: SinceBillProps): VNode {
+  const texts = laterTexts.money.sinceBill;
+  const billed = payable(bill.balance);
+  const paid = payable(bill.paidSince);
+  const facts: Fact[] = [
+    [texts.billed(shortDay(startOf(live.street, bill.to) - 1)), signedAmount(billed)],
+    [texts.paid, signedAmount(paid)],
+    [texts.energy, signedAmount(balance - billed - paid)],
+  ];
+  return <Facts facts={facts} />;
+}
+
+/** Rounds a balance as a bill does. */
+function payable(micro: string): number {
+  return Number(payableCoins(BigInt(micro), minorDigits()));
 }

@@ -61,12 +61,14 @@ const KINDS: Readonly<Record<string, readonly [source: string, field: string]>> 
 
 type PeriodProps = LiveProps & Period & Readonly<{ buckets: readonly Bucket[]; settled: string }>;
 type Lead = { readonly isLead: boolean };
+type StatementProps = PeriodProps & Lead & Children & { readonly billsKey: string };
 type SumsProps = Money & { readonly sums: PeriodSums };
 
 export function MoneyScreen({ live, route }: ScreenProps): VNode {
   const period = periodIn(route, UNITS);
   const query = useBuckets(live, period.unit, period.back);
-  const bills = useOwnBills();
+  const bills = useOwnBills(live.home.height);
+  const billsKey = bills?.bills[0]?.hash ?? "";
 
   // The screen opens with one amount: the one to transfer, unless the user has chosen a period.
   const isBillFirst = route.length === 0 && Boolean(bills?.transfer);
@@ -78,7 +80,14 @@ export function MoneyScreen({ live, route }: ScreenProps): VNode {
       <Stepper live={live} screen="money" {...period} />
       <WhenLoaded live={live} query={query}>
         {(buckets, settled) => (
-          <Statement live={live} {...period} buckets={buckets} settled={settled} isLead={!isBillFirst}>
+          <Statement
+            live={live}
+            {...period}
+            buckets={buckets}
+            settled={settled}
+            isLead={!isBillFirst}
+            billsKey={billsKey}
+          >
             {bills && isListInside && <BillList view={bills} />}
           </Statement>
         )}
@@ -104,7 +113,7 @@ export function lineTitle({ kind, counterparty, reason, isReversal, isRestOfCond
     : (laterTexts.money.kinds[kind] ?? kind);
 }
 
-function Statement({ isLead, children, ...props }: PeriodProps & Lead & Children): VNode {
+function Statement({ isLead, billsKey, children, ...props }: StatementProps): VNode {
   const { live, unit, back, buckets, settled } = props;
   const sums = mergeSums(buckets.map((bucket) => bucket.sums));
   const isEmpty = sums.intervals === 0;
@@ -114,7 +123,7 @@ function Statement({ isLead, children, ...props }: PeriodProps & Lead & Children
         <p class="lead">{isEmpty ? t.nothing : noPricesText(live)}</p>
         <div class="columns">
           <div class="stack">
-            <Balance live={live} isLead={isLead} />
+            <Balance live={live} billsKey={billsKey} isLead={isLead} />
             {children}
           </div>
         </div>
@@ -126,7 +135,7 @@ function Statement({ isLead, children, ...props }: PeriodProps & Lead & Children
     <div class="columns">
       <div class="stack">
         <Result live={live} {...rounded} sums={sums} settled={settled} isLead={isLead} />
-        <Balance live={live} isLead={false} />
+        <Balance live={live} billsKey={billsKey} isLead={false} />
         {children}
         <Breakdown {...rounded} sums={sums}>
           {/* A year has too many lines to fetch page by page. */}

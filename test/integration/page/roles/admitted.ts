@@ -39,7 +39,7 @@ const ADMITTED: Readonly<Record<string, string>> = {
     GET /api/v1/household/lines, GET /api/v1/household/now, GET /api/v1/household/prices
     GET /api/v1/household/proofs/{reference}, GET /api/v1/household/street, GET /api/v1/household/sums
     GET /api/v1/tariff, GET /api/v1/volumes, GET /metrics
-    GET /api/v1/household/community-trades, GET /api/v1/household/postings`,
+    GET /api/v1/household/balance`,
   "device change owner": `
     POST /api/v1/surplus/claim, POST /api/v1/surplus/withdraw`,
   "home look change owner": `
