@@ -1,5 +1,6 @@
 /** Tells the user how each column of an imported table was understood, and which columns were ignored. */
 
+import type { Encoding } from "../files/textEncoding.ts";
 import { msg } from "./message.ts";
 
 /** One column of a file. */
@@ -10,11 +11,19 @@ export type ColumnUse = {
   readonly readAs: string | null;
 };
 
+/** The code page that was guessed for a file. */
+export type EncodingGuess = {
+  readonly encoding: Encoding;
+  readonly alternative: Encoding;
+  /** The first words that would read differently in the alternative. */
+  readonly words: readonly string[];
+};
+
 /** How a table was read. */
 export type ColumnReport = {
   readonly columns: readonly ColumnUse[];
-  /** The code page that was guessed, or null if the file is Unicode or plain ASCII. */
-  readonly guessedEncoding: string | null;
+  /** Null if the file is Unicode or plain ASCII, or if the user has named its encoding. */
+  readonly guessedEncoding: EncodingGuess | null;
 };
 
 /** Longer headings are cut, because a wrong file can have whole paragraphs in its first row. */
@@ -35,8 +44,12 @@ export function columnLines({ columns, guessedEncoding }: ColumnReport): readonl
   return [
     `columns read: ${read.join(", ")}`,
     ...(ignored.length > 0 ? [`columns ignored: ${ignored.join(", ")}`] : []),
-    ...(guessedEncoding === null
-      ? []
-      : [`encoding: assumed to be ${guessedEncoding}; if names look wrong, save the file as CSV UTF-8`]),
+    ...(guessedEncoding === null ? [] : [encodingLine(guessedEncoding)]),
   ];
+}
+
+function encodingLine({ encoding, alternative, words }: EncodingGuess): string {
+  const assumed = `encoding: assumed to be ${encoding}`;
+  if (words.length === 0) return assumed;
+  return `${assumed}, which gives ${words.join(", ")}; if that is misspelt, use --encoding ${alternative}`;
 }

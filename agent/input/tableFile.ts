@@ -6,10 +6,10 @@
 import { parse } from "csv-parse/sync";
 import { type Pausable, ROWS_PER_PAUSE, withoutPauses } from "../base/pausable.ts";
 import { toHex } from "../core/bytes.ts";
-import { encodingOf } from "../files/textEncoding.ts";
-import { type CodePage, codePageOf, decodeCodePage } from "./codePage.ts";
+import { decodeAs, type Encoding } from "../files/textEncoding.ts";
 import { type ColumnReport, columnUse } from "./columnReport.ts";
 import { ConfigError, type ConfigFault } from "./configError.ts";
+import { detectEncoding, encodingGuess } from "./detectEncoding.ts";
 import { msg } from "./message.ts";
 
 /** Maximum number of rows to search for the header. Banks write about a dozen title rows above it. */
@@ -60,7 +60,8 @@ export function parseTable<Column extends string>(
   headings: Headings<Column>,
   required: readonly NoInfer<Column>[],
 ): Table<Column> {
-  const text = tableText(path, bytes);
+  const encoding = detectEncoding(bytes);
+  const text = tableText(path, bytes, encoding);
   const columnsOf = columnFinder(headings);
   const lacking = (row: Row) => {
     const named = columnsOf(row.values);
@@ -80,7 +81,7 @@ export function parseTable<Column extends string>(
   const columns = titles.flatMap((title, at) =>
     title !== "" || body.some(({ values }) => values[at]) ? columnUse(title, at, found[at] ?? null) : [],
   );
-  return { rows, columns, guessedEncoding: guessedEncoding(bytes) };
+  return { rows, columns, guessedEncoding: encodingGuess(bytes, encoding) };
 }
 
 /**
@@ -120,20 +121,16 @@ export function cellsOf(
  *
  * @throws ConfigError `TABLE_INVALID` for a spreadsheet workbook
  */
-export function tableText(path: string, bytes: Uint8Array): string {
+export function tableText(
+  path: string,
+  bytes: Uint8Array,
+  encoding: Encoding = detectEncoding(bytes),
+): string {
   if (WORKBOOKS.includes(toHex(bytes.subarray(0, 4))))
     throw refused(path, 1, msg`is a spreadsheet workbook`, msg`save it as CSV`);
-  const codePage = guessedEncoding(bytes);
-  const text =
-    codePage === null
-      ? new TextDecoder(encodingOf(bytes).encoding).decode(bytes)
-      : decodeCodePage(bytes, codePage);
-  return text.replace(/\r+\n?/g, "\n").replace("\u001a", "");
-}
-
-/** Returns the code page in which {@link tableText} reads a file, or null if the file is Unicode. */
-export function guessedEncoding(bytes: Uint8Array): CodePage | null {
-  return encodingOf(bytes).encoding === "windows-1252" ? codePageOf(bytes) : null;
+  return decodeAs(bytes, encoding)
+    .replace(/\r+\n?/g, "\n")
+    .replace("\u001a", "");
 }
 
 /** Replaces look-alike characters in a number, a date or a key, and removes invisible ones. */

@@ -7,6 +7,7 @@
 
 import type { Pausable } from "../base/pausable.ts";
 import { DAY_MS } from "../core/units.ts";
+import { unicodeEncoding } from "../files/textEncoding.ts";
 import { ConfigError } from "./configError.ts";
 import { msg } from "./message.ts";
 import { type RowCounter, rowCounter, withElementLimit } from "./sheetLimits.ts";
@@ -146,8 +147,10 @@ export function* streamWorkbook(
 function* openWorkbook(bytes: Uint8Array, maxBytes: number, refuse: Refusal) {
   const files = openZip(bytes, maxBytes, refuse);
   if (!files.has(WORKBOOK_PART)) throw refuse(msg`is not an xlsx workbook`);
-  const read: ReadPart = (name, handlers) =>
-    readXml(files.get(name)?.() ?? new Uint8Array(), handlers, refuse);
+  const read: ReadPart = (name, handlers) => {
+    const part = files.get(name)?.() ?? new Uint8Array();
+    return readXml(part, handlers, refuse, unicodeEncoding(part));
+  };
   const readList: ReadPart = (name, handlers) => read(name, withElementLimit(handlers, MAX_LISTED, refuse));
   const { sheets, epochMs } = yield* contentsOf(readList);
   const strings: string[] = [];

@@ -5,10 +5,9 @@
 
 import sax from "sax";
 import type { Pausable } from "../base/pausable.ts";
-import { encodingOf } from "../files/textEncoding.ts";
-import { decodeCodePage } from "./codePage.ts";
+import type { Encoding } from "../files/textEncoding.ts";
+import { detectEncoding } from "./detectEncoding.ts";
 import { msg } from "./message.ts";
-import { guessedEncoding } from "./tableFile.ts";
 import type { Refusal } from "./zipArchive.ts";
 
 /** ISO 20022 messages and workbooks are nested about a dozen levels deep. */
@@ -51,13 +50,17 @@ type TreeBuilder = {
  * Passes each selected element to its handler when the element ends. An element arrives without those
  * descendants that have a handler of their own.
  */
-export function* readXml(bytes: Uint8Array, handlers: XmlHandlers, refuse: Refusal): Pausable<void> {
+export function* readXml(
+  bytes: Uint8Array,
+  handlers: XmlHandlers,
+  refuse: Refusal,
+  encoding: Encoding = detectEncoding(bytes),
+): Pausable<void> {
   const parser = xmlParser(handlers, refuse);
-  let at = 0;
-  for (const chunk of decodedChunks(bytes)) {
-    parser.write(chunk);
-    at += CHUNK_BYTES;
-    if (at < bytes.length) yield [at, bytes.length];
+  const decoder = new TextDecoder(encoding);
+  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
+    if (at > 0) yield [at, bytes.length];
+    parser.write(decoder.decode(bytes.subarray(at, at + CHUNK_BYTES), { stream: true }));
   }
   parser.close();
 }
@@ -176,14 +179,4 @@ function nameTable(refuse: Refusal): (name: string) => string {
     localNames.set(compact(name), local);
     return local;
   };
-}
-
-/** Decodes by the bytes and not by the declaration, which is often wrong after an editor has saved the file. */
-function* decodedChunks(bytes: Uint8Array): Generator<string, void> {
-  const codePage = guessedEncoding(bytes);
-  const decoder = new TextDecoder(codePage === null ? encodingOf(bytes).encoding : "utf-8");
-  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
-    const chunk = bytes.subarray(at, at + CHUNK_BYTES);
-    yield codePage === null ? decoder.decode(chunk, { stream: true }) : decodeCodePage(chunk, codePage);
-  }
 }

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { withOnlyCodePages } from "./codePageModels.ts";
 import { gzipped } from "./gzipped.ts";
 import { ROOT } from "./outputFiles.ts";
 import { type Patch, redirect, rewrite, stub } from "./withPatches.ts";
@@ -78,6 +79,15 @@ export const SMALL_MQTT = [
   stub("readable-stream", "/node_modules/mqtt/", 'export { Readable, Writable } from "node:stream";'),
   stub("bl", "/mqtt-packet/", 'module.exports = require("bl/BufferList.js");'),
   rewrite("mqtt/build/lib/connect/tls.js", withTlsOnDemand),
+];
+
+/**
+ * Leaves jschardet with the models of two code pages, and without its guess of a text's language. It would otherwise
+ * unpack 353 models for any file, which takes 45 MiB more.
+ */
+export const SMALL_DETECTOR = [
+  rewrite("jschardet/build/models/models.bin.js", withOnlyCodePages),
+  stub("./language.js", "/jschardet/", "export const fillLanguages = (_, results) => results;"),
 ];
 
 /**

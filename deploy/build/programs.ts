@@ -11,6 +11,7 @@ import { partsFile } from "./partsFile.ts";
 import {
   MANIFEST_FROM_LAUNCHER,
   SELF_CONTAINED_PDF,
+  SMALL_DETECTOR,
   SMALL_MQTT,
   WITHOUT_COLLATOR,
   WITHOUT_NOISE_WASM,
@@ -29,7 +30,7 @@ const BANNER = [
   'import { createRequire as createBundleRequire } from "node:module";',
   "const require = createBundleRequire(import.meta.url);",
 ].join("\n");
-const GATEWAY_PATCHES = [...SELF_CONTAINED_PDF, WITHOUT_REGION];
+const GATEWAY_PATCHES = [...SELF_CONTAINED_PDF, ...SMALL_DETECTOR, WITHOUT_REGION];
 const MEMORY_PATCHES = [...WITHOUT_NOISE_WASM, ...WITHOUT_COLLATOR, ...WITHOUT_UNUSED_MODULES, ...SMALL_MQTT];
 const READABLE: BuildOptions = { banner: { js: BANNER }, sourcemap: "linked", sourcesContent: false };
 

@@ -1,4 +1,5 @@
 /** Follows docs/guides/community.md in Chromium, with the built program and no gateway. */
+
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -6,6 +7,7 @@ import * as assert from "uvu/assert";
 import { openZip } from "../../agent/input/zipArchive.ts";
 import { MEMBERS, sharedDays } from "../support/accounts/communityWorld.ts";
 import { edaWorkbook } from "../support/accounts/operatorFiles.ts";
+import { savedIn } from "../support/base/codePages.ts";
 import { freePorts } from "../support/base/freePorts.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { type Action, Chromium, type Tab } from "../support/browser/chromium.ts";
@@ -18,6 +20,7 @@ import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const test = suite("a community in the browser");
 const AUGUST = ["2026-08-01", "2026-09-01"] as const;
+const CZECH_MEMBERS = MEMBERS.replace("Ben Example", "Ben Dvořák");
 
 if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
   test("a treasurer gets from a list of members to paid bills, and corrects them after a restart", () =>
@@ -52,6 +55,9 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
           "List of members",
           await file("members.csv", MEMBERS),
         ]);
+        await correctEncoding(tab, await file("ansi.csv", savedIn("windows-1250", CZECH_MEMBERS)));
+        await tab.does(["List of members", await file("members.csv", MEMBERS)]);
+        await tab.sees("Ben Example");
         await does("You have stored 2 members.", "Store 2 members");
         await does("No day differs.", "Operator", [
           "Grid operator’s file",
@@ -182,6 +188,16 @@ async function sendBill(tab: Tab, { port, received }: MailServer): Promise<void>
     received.map(({ recipients, attachments }) => `${recipients} ${attachments[0]?.filename}`),
     ["ben@example.org 0002-bill-2.pdf"],
   );
+}
+
+async function correctEncoding(tab: Tab, list: { readonly file: string }): Promise<void> {
+  await tab.does(["List of members", list]);
+  await tab.sees("Choose another if these words are misspelt: Dvo");
+  await assertFlawless(tab);
+  await tab.does(["Encoding of the file", { option: "Central European" }]);
+  await tab.sees("0002 · Ben Dvořák");
+  await tab.does(["Encoding of the file", { option: "Western European" }]);
+  await tab.sees("0002 · Ben Dvoøák");
 }
 
 test.run();

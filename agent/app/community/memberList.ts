@@ -19,14 +19,14 @@ import type { ConfigFault } from "../../input/configError.ts";
 import { msg } from "../../input/message.ts";
 import { normalisedCell, tableFault } from "../../input/tableFile.ts";
 import { type DateOrder, dateReader, type Parsed } from "../../input/valueParsers.ts";
-import type { Accounting, NamedFile } from "../accounts/accounting.ts";
+import type { Accounting } from "../accounts/accounting.ts";
 import type { Take } from "../accounts/moves/typedMove.ts";
 import { recipientIn } from "../accounts/recipientColumns.ts";
 import type { BANK_HEADINGS } from "../accounts/sepa/bankDetailsList.ts";
 import { parseTenantText } from "../accounts/site/typedValues.ts";
 import { balanceIn, directionIn, pointsIn, tariffIn } from "./memberCells.ts";
 import { type Column, HEADINGS, type MemberRow, meaningOf } from "./memberColumns.ts";
-import { readMemberTable } from "./memberTable.ts";
+import { type ListFile, readMemberTable } from "./memberTable.ts";
 
 /** A point without an end has the last day 31.12.9999 in the EDA portal, and 31.12.2999 in eegfaktura. */
 const NO_END = "2999";
@@ -67,7 +67,7 @@ type Known = Pick<Accounting, "tenants" | "settings"> & Partial<Pick<Accounting,
  * @throws ConfigError `TABLE_INVALID` if the file is no such list
  */
 export async function parseMemberList(
-  file: NamedFile,
+  file: ListFile,
   known: Known,
   dates?: DateOrder,
 ): Promise<MemberList & { readonly report: ColumnReport }> {

@@ -2,6 +2,7 @@
 
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { tariffNames } from "../../config/policy/datedSettings.ts";
+import type { Encoding } from "../../files/textEncoding.ts";
 import { ConfigError } from "../../input/configError.ts";
 import { listAsCsv } from "../../input/listFile.ts";
 import { msg } from "../../input/message.ts";
@@ -13,15 +14,22 @@ import { type Column, HEADINGS } from "./memberColumns.ts";
 /** This holds 5,000 metering points with all of eegfaktura's columns. */
 export const MAX_MEMBER_LIST_BYTES = 3 * 1_048_576;
 
+/** A list of members, with its encoding if the user has named it. */
+export type ListFile = NamedFile & { readonly encoding?: Encoding | undefined };
+
 /** The notes say which rows and columns are left out. */
 export type MemberTable = Table<Column> & { readonly notes: readonly string[] };
 
 /** @throws ConfigError `TABLE_INVALID` if the file is no such list */
 export async function readMemberTable(
-  { name, bytes }: NamedFile,
+  { name, bytes, encoding }: ListFile,
   settings: BillSettings,
 ): Promise<MemberTable> {
-  const csv = await listAsCsv(name, bytes, { isList: hasEegfakturaHeader, maxBytes: MAX_MEMBER_LIST_BYTES });
+  const csv = await listAsCsv(name, bytes, {
+    isList: hasEegfakturaHeader,
+    maxBytes: MAX_MEMBER_LIST_BYTES,
+    encoding,
+  });
   try {
     return withoutUnsetColumns(parseTable(name, csv, HEADINGS, ["name", "point"]), settings);
   } catch (error) {

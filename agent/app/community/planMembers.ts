@@ -16,7 +16,7 @@ import { ConfigError, type ConfigFault } from "../../input/configError.ts";
 import { msg } from "../../input/message.ts";
 import { tableFault } from "../../input/tableFile.ts";
 import type { DateOrder } from "../../input/valueParsers.ts";
-import { type CommunityAccounting, type NamedFile, todayOf } from "../accounts/accounting.ts";
+import { type CommunityAccounting, todayOf } from "../accounts/accounting.ts";
 import { valueChangeTexts } from "../accounts/history/valueTexts.ts";
 import { planRecipients } from "../accounts/recipients.ts";
 import type { LocalPlan } from "../plan.ts";
@@ -25,6 +25,7 @@ import { overlaps } from "./days.ts";
 import { memberAdvice } from "./memberAdvice.ts";
 import { heldDays } from "./memberEnergy.ts";
 import { type ListedMember, type MemberList, parseMemberList } from "./memberList.ts";
+import type { ListFile } from "./memberTable.ts";
 
 type Shown = MembersPreview["members"][number];
 export type MemberChanges = MembersPreview & {
@@ -41,7 +42,7 @@ export type MemberChanges = MembersPreview & {
  */
 export async function planMembers(
   accounting: CommunityAccounting,
-  file: NamedFile,
+  file: ListFile,
   dates?: DateOrder,
 ): Promise<LocalPlan<MemberChanges & { readonly report: ColumnReport }>> {
   const list = await parseMemberList(file, accounting, dates);

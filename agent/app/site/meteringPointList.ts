@@ -29,6 +29,7 @@ import {
 } from "../../core/membership/meteringPoints.ts";
 import { FUELS, type Fuel, MAX_METERS, METER_ROLES } from "../../core/membership/meterRoles.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
+import type { Encoding } from "../../files/textEncoding.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import { ConfigError, type ConfigFault } from "../../input/configError.ts";
 import { readTable } from "../../input/listFile.ts";
@@ -90,8 +91,12 @@ type ReportFault = (column: Column, fix: string) => undefined;
  *
  * @throws ConfigError `TABLE_INVALID`; otherwise as `readTable`
  */
-export async function readMeteringPointList(path: string, known: Known): Promise<MeteringPointList> {
-  const { rows, ...report } = await readTable(path, HEADINGS, ["name", "meter", "unit"]);
+export async function readMeteringPointList(
+  path: string,
+  known: Known,
+  encoding?: Encoding,
+): Promise<MeteringPointList> {
+  const { rows, ...report } = await readTable(path, HEADINGS, ["name", "meter", "unit"], encoding);
 
   const faults: ConfigFault[] = [];
   const read: { readonly row: TableRow<Column>; readonly listed: ListedMeter }[] = [];

@@ -22,6 +22,7 @@ import { readList } from "../../input/listFile.ts";
 import { timeIn } from "../../input/typedTime.ts";
 import type { DateOrder } from "../../input/valueParsers.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
+import { type EncodingFlag, encodingOption } from "../shared/options/encodingOption.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { printColumns } from "../shared/terminal/printColumns.ts";
 import { figureTable } from "../shared/terminal/text.ts";
@@ -31,6 +32,7 @@ import { warn } from "./session.ts";
 import { warnOfDifferences } from "./warnOfDifferences.ts";
 
 type Flags = GatewayFlags &
+  EncodingFlag &
   Partial<BankDetails> & { readonly file?: string; readonly dates?: DateOrder; readonly forget?: boolean };
 
 const FIELDS = Object.keys(NO_BANK_DETAILS) as (keyof BankDetails)[];
@@ -64,6 +66,7 @@ export function bankDetailsCommand(dependencies: CliDependencies): Command {
       ).conflicts([...FIELDS, "forget"]),
     )
     .addOption(datesOption())
+    .addOption(encodingOption())
     .action((number: string | undefined, flags: Flags) => {
       assertOneSource(number, flags);
       return withSession(flags, dependencies, async (session) => {
@@ -97,7 +100,7 @@ async function details(
   const changes = new Map<string, RecipientChange>();
   if (flags.file !== undefined) {
     const known = { accounts: new Set(accounts), before, today, order: flags.dates };
-    const list = parseBankDetailsList(flags.file, await readList(flags.file), known);
+    const list = parseBankDetailsList(flags.file, await readList(flags.file, flags.encoding), known);
     printColumns(terminal, list);
     warn({ flags: {}, dependencies }, list.notes);
     for (const [account, bank] of list.details) changes.set(account, { bank });

@@ -12,6 +12,7 @@ import { usageError } from "../../app/failures/appError.ts";
 import { readList } from "../../input/listFile.ts";
 import { type DateOrder, dateReader } from "../../input/valueParsers.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
+import { type EncodingFlag, encodingOption } from "../shared/options/encodingOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { printColumns } from "../shared/terminal/printColumns.ts";
 import { textTable } from "../shared/terminal/text.ts";
@@ -27,7 +28,9 @@ import { datesOption, optionOf } from "./optionValues.ts";
 import { type AccountsFlags, confirm, partyText, printLines } from "./session.ts";
 import { warnOfDifferences } from "./warnOfDifferences.ts";
 
-type Flags = AccountsFlags & MoveTexts & { readonly file?: string; readonly dates?: DateOrder };
+type Flags = AccountsFlags &
+  MoveTexts &
+  EncodingFlag & { readonly file?: string; readonly dates?: DateOrder };
 
 export function moveCommand(dependencies: CliDependencies): Command {
   return accountsSubcommand("move", "assign a flat to an account from a past or future day")
@@ -44,10 +47,11 @@ export function moveCommand(dependencies: CliDependencies): Command {
       ).conflicts(["to", "on", "register", "name", "address"]),
     )
     .addOption(datesOption())
+    .addOption(encodingOption())
     .action((flat: string | undefined, flags: Flags) =>
       withAccountsSession(flags, dependencies, async (session) => {
         if (flags.file !== undefined && flat === undefined)
-          return move(session, await movesIn(session, flags.file, flags.dates));
+          return move(session, await movesIn(session, flags.file, flags));
         if (flat === undefined || flags.to === undefined || flags.on === undefined)
           throw usageError(
             "a move needs a flat, an account and a day",
@@ -98,9 +102,9 @@ async function move(session: AccountsSession, moves: readonly Move[]): Promise<v
 async function movesIn(
   session: AccountsSession,
   path: string,
-  order: DateOrder | undefined,
+  { dates, encoding }: Flags,
 ): Promise<readonly Move[]> {
-  const list = await parseMoveList(session, path, await readList(path), order);
+  const list = await parseMoveList(session, path, await readList(path, encoding), dates);
   printColumns(session.dependencies.terminal, list);
   return list.moves;
 }

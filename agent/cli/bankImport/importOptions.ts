@@ -11,8 +11,9 @@ import {
 } from "../../config/stored/bankImportsFile.ts";
 import { readSiteAccount } from "../../core/market/siteAccount.ts";
 import { DATE_ORDERS, type DateOrder } from "../../input/valueParsers.ts";
+import { type EncodingFlag, encodingOption } from "../shared/options/encodingOption.ts";
 
-export type ImportFlags = {
+export type ImportFlags = EncodingFlag & {
   readonly dates?: DateOrder;
   readonly column?: readonly string[];
   readonly debitValue?: readonly string[];
@@ -34,6 +35,7 @@ export function withImportOptions(command: Command): Command {
         "order of day and month in the file, for ambiguous dates such as 01/02/2027",
       ).choices(DATE_ORDERS),
     )
+    .addOption(encodingOption())
     .option(
       "--column <heading=field>",
       `what a column holds: ${COLUMN_FIELDS.join(", ")}, or ignore; repeatable, and kept for files with the same headings`,

@@ -52,7 +52,7 @@ export async function reviewImport(request: ImportRequest): Promise<ReviewedImpo
   const given = answersOf(flags);
   const file = { name: path, bytes: await readInputFile(path, MAX_STATEMENT_BYTES) };
   const { openBankImport } = await import("../../app/accounts/payments/bankImport.ts");
-  const options = { dateOrder: flags.dates, mapping };
+  const options = { dateOrder: flags.dates, encoding: flags.encoding, mapping };
   const reading = { label: "Reading", total: 100, unit: "%" };
   const { statement, terms, ...opened } = await withProgress(terminal, reading, (report) =>
     openBankImport(accounting, file, options, (done, total) => report((100 * done) / total)),

@@ -29,20 +29,22 @@ import { writeExport } from "../accounts/writeBills.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import { withReadingProgress } from "../ledger/readingProgress.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
+import { type EncodingFlag, encodingOption } from "../shared/options/encodingOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { printColumns } from "../shared/terminal/printColumns.ts";
 import { importLines, memberLines } from "./communityText.ts";
 import { handOverCommand, takeOverCommand } from "./handOver.ts";
 import { initCommand, serveCommand, withDirectory } from "./start.ts";
 
-type Flags = Partial<Readonly<Record<"paidIn" | "paidOut" | "on" | "gateway" | "report", string>>> & {
-  readonly data: string;
-  readonly yes?: boolean;
-  readonly json?: boolean;
-  readonly preview?: boolean;
-  readonly force?: boolean;
-  readonly dates?: DateOrder;
-};
+type Flags = Partial<Readonly<Record<"paidIn" | "paidOut" | "on" | "gateway" | "report", string>>> &
+  EncodingFlag & {
+    readonly data: string;
+    readonly yes?: boolean;
+    readonly json?: boolean;
+    readonly preview?: boolean;
+    readonly force?: boolean;
+    readonly dates?: DateOrder;
+  };
 
 export function communityCommand(dependencies: CliDependencies): Command {
   const open = (flags: Flags) => communitySession(resolve(flags.data), flags, dependencies);
@@ -55,6 +57,7 @@ export function communityCommand(dependencies: CliDependencies): Command {
       changing("members", "list the members, or import a list of them")
         .argument("[file]", "CSV or xlsx list with the columns name and point, and others")
         .addOption(datesOption())
+        .addOption(encodingOption())
         .option("--json", "print the result as JSON")
         .action(async (path: string | undefined, flags: Flags) => members(await open(flags), path, flags)),
     )
@@ -93,7 +96,7 @@ async function members(session: CommunitySession, path: string | undefined, flag
       ? null
       : await planMembers(
           accounting,
-          { name: path, bytes: await readInputFile(path, MAX_MEMBER_LIST_BYTES) },
+          { name: path, bytes: await readInputFile(path, MAX_MEMBER_LIST_BYTES), encoding: flags.encoding },
           flags.dates,
         );
   const { members, unlisted } = plan?.preview ?? (await storedMembers(accounting.community));

@@ -99,7 +99,8 @@ function reported<Some extends GridPeriod>(
   table: PeriodTable<Some>,
   { terminal }: CliDependencies,
 ): readonly Some[] {
-  printColumns(terminal, table);
+  // The table has only times and numbers, which are the same in both code pages.
+  printColumns(terminal, { columns: table.columns, guessedEncoding: null });
   for (const text of table.warnings) terminal.error(`edso: warning: ${text}\n`);
   return table.spans;
 }

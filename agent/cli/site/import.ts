@@ -52,6 +52,7 @@ import { readBounded } from "../../input/boundedFile.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { type AdminKeyFlags, loadSiteAdminKey, withAdminKey } from "../admin/adminKey.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
+import { type EncodingFlag, encodingOption } from "../shared/options/encodingOption.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { collect } from "../shared/options/values.ts";
 import { isConfirmed } from "../shared/terminal/confirm.ts";
@@ -69,7 +70,8 @@ import { withHeadState } from "./stoppedGateway.ts";
 const INTERVALS_UNTIL_COUNTED = 4;
 
 type Flags = GatewayFlags &
-  AdminKeyFlags & {
+  AdminKeyFlags &
+  EncodingFlag & {
     readonly retire?: readonly string[];
     readonly compare: boolean;
     readonly dryRun?: boolean;
@@ -93,6 +95,7 @@ export function siteImportCommand(dependencies: MeterDependencies): Command {
       "CSV file with the columns name, meter, line, unit, serial; metering points that are not listed stay enrolled",
     )
     .option("--retire <point>", "metering point to retire; may be repeated", collect)
+    .addOption(encodingOption())
     .option("--no-compare", "do not query the meters, for example before they are wired")
     .option("--dry-run", "show the changes without signing them")
     .option("--yes", "sign without asking for confirmation")
@@ -109,7 +112,7 @@ async function importList(
   const config = configOf(flags, dependencies);
   const { dataDirectory, lines } = config;
   const known = { lines, definitions: dependencies.meterDefinitions() };
-  const list = path === undefined ? null : await readMeteringPointList(path, known);
+  const list = path === undefined ? null : await readMeteringPointList(path, known, flags.encoding);
   if (list !== null) printColumns(dependencies.terminal, list);
   const listed = list?.meters ?? [];
   const { identity: admin, place: keys } = await loadSiteAdminKey(flags, dataDirectory, dependencies);

@@ -18,6 +18,7 @@ import { MAX_GAPS } from "../../core/metering/coverage.ts";
 import { PUBLIC_KEY_HEX } from "../../core/signature.ts";
 import { FileError } from "../../files/fileError.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import { decodeText } from "../../files/textEncoding.ts";
 
 /** The facts about a street that a signer needs when working away from its gateways. */
 export type StreetInfo = {
@@ -132,13 +133,10 @@ export function parseStreetInfo(genesis: LedgerContext["genesis"], json: unknown
   };
 }
 
-/**
- * Parses the file as JSON, or returns null. Street info is pure ASCII, so the extra bytes that a shell adds
- * when it saves UTF-16 or a byte order mark can simply be dropped.
- */
+/** Parses the file as JSON, or returns null. */
 function jsonOf(saved: Uint8Array): unknown {
   try {
-    return JSON.parse(new TextDecoder().decode(saved.filter((byte) => byte > 0 && byte < 0x80)));
+    return JSON.parse(decodeText(saved));
   } catch {
     return null;
   }

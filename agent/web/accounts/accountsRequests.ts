@@ -4,6 +4,7 @@ import * as z from "zod";
 import { DOUBTS } from "../../api/printed/community.ts";
 import { columnMapping } from "../../config/stored/bankImportsFile.ts";
 import { storedMember } from "../../config/stored/communityFile.ts";
+import { ENCODINGS } from "../../files/textEncoding.ts";
 import { signInRequest } from "../requestSchemas.ts";
 
 /** Longer than any valid value, so that the billing code can say what is wrong with one. */
@@ -12,6 +13,7 @@ const key = z.string().max(128);
 const day = z.iso.date().refine((date) => date.startsWith("2"));
 const days = z.object({ from: day, to: day }).refine(({ from, to }) => from < to);
 const dates = z.enum(["dmy", "mdy"]).optional();
+const encoding = z.enum(ENCODINGS).optional();
 const accepted = z.array(z.enum(DOUBTS)).max(DOUBTS.length).optional();
 const page = z.int().min(0).optional();
 /** The base64 form of a key file. */
@@ -70,6 +72,7 @@ export const changeRequest = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("import"),
     upload: key,
+    encoding,
     mapping: columnMapping.optional(),
     answers: z.record(key, key),
     /** The page to show of each group of rows. It has no effect on what is booked. */
@@ -83,8 +86,8 @@ export const changeRequest = z.discriminatedUnion("kind", [
     date: day,
   }),
   z.object({ kind: z.literal("move"), move: texts("flat", "to", "on", "name", "address", "register") }),
-  z.object({ kind: z.literal("moves"), upload: key, dates }),
-  z.object({ kind: z.literal("members"), upload: key, dates }),
+  z.object({ kind: z.literal("moves"), upload: key, dates, encoding }),
+  z.object({ kind: z.literal("members"), upload: key, dates, encoding }),
   z.object({ kind: z.literal("member-rows"), form: memberForm }),
   z.object({ kind: z.literal("operator-file"), upload: key, isForced: z.boolean() }),
   z.object({ kind: z.literal("move-out"), account: key }),

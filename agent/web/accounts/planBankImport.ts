@@ -22,11 +22,11 @@ const MAX_UNPACKED_BYTES = 24 * 1_048_576;
 
 export async function planBankImport(
   accounting: Accounting,
-  { upload, mapping, answers, pages }: Extract<ChangeRequest, { kind: "import" }>,
+  { upload, encoding, mapping, answers, pages }: Extract<ChangeRequest, { kind: "import" }>,
   sources: ChangeSources,
 ): Promise<PlannedChange> {
   const { settings } = accounting;
-  const options = { mapping, maxBytes: MAX_UNPACKED_BYTES };
+  const options = { encoding, mapping, maxBytes: MAX_UNPACKED_BYTES };
   // Reading the file and matching its rows take about equally long.
   const report = inPercent(sources.report, "reading");
   const { statement, plan } = await openBankImport(

@@ -1,6 +1,6 @@
 /** Parses each kind of change that the accounts screens can make, and turns its plan into a review. */
 
-import type { Accounting, Days, NamedFile } from "../../app/accounts/accounting.ts";
+import type { Accounting, Days } from "../../app/accounts/accounting.ts";
 import type { MovesPreview, SepaPreview } from "../../app/accounts/accountingViews.ts";
 import { centsOf } from "../../app/accounts/bills/figures.ts";
 import { planLateCredit } from "../../app/accounts/books/lateCredits.ts";
@@ -26,7 +26,6 @@ import { missingSettings } from "../../config/policy/billSettings.ts";
 import { hashOf } from "../../core/hash.ts";
 import { isDate, laterDate } from "../../input/calendar.ts";
 import { listAsCsv } from "../../input/listFile.ts";
-import type { DateOrder } from "../../input/valueParsers.ts";
 import { parseAmount } from "../../input/writtenAmount.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
@@ -236,9 +235,11 @@ async function movesPlan(
   change: Extract<ChangeRequest, { kind: "move" | "moves" }>,
   sources: ChangeSources,
 ): Promise<Plan<MovesPreview>> {
-  const listIn = async ({ name, bytes }: NamedFile, dates: DateOrder | undefined) =>
-    parseMoveList(site, name, await listAsCsv(name, bytes), dates);
-  const list = change.kind === "moves" ? await listIn(sources.upload(change.upload)[0], change.dates) : null;
+  const listIn = async ({ upload, dates, encoding }: Extract<ChangeRequest, { kind: "moves" }>) => {
+    const [{ name, bytes }] = sources.upload(upload);
+    return parseMoveList(site, name, await listAsCsv(name, bytes, { encoding }), dates);
+  };
+  const list = change.kind === "moves" ? await listIn(change) : null;
   const typed = change.kind === "move" ? typedMove(site, change.move, entered) : null;
   const plan = entered("account", await planTenancies(site, list?.moves ?? (typed === null ? [] : [typed])));
   const { rows, details, backdated } = plan.preview;

@@ -20,7 +20,11 @@ export async function planCommunityChange(
     return planOperatorImport(accounting, sources.upload(change.upload), options);
   }
   const plan = await (change.kind === "members"
-    ? planMembers(accounting, sources.upload(change.upload)[0], change.dates)
+    ? planMembers(
+        accounting,
+        { ...sources.upload(change.upload)[0], encoding: change.encoding },
+        change.dates,
+      )
     : planTypedMembers(accounting, change.form));
   // An opening balance is money that a member owes or gets.
   const changesBalance = plan.preview.members.some(

@@ -1,4 +1,5 @@
 /** Bills a registered community from invented operators' files, with the commands that a treasurer uses. */
+
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { appendFile, readdir, readFile, rm, writeFile } from "node:fs/promises";
@@ -22,6 +23,7 @@ import {
 } from "../../support/accounts/communityWorld.ts";
 import { hledgerBalances } from "../../support/accounts/hledger.ts";
 import { edaWorkbook, plainCsv, sdatXml } from "../../support/accounts/operatorFiles.ts";
+import { savedIn } from "../../support/base/codePages.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { type CliRun, edso, NOW_MS, writeConfig } from "../../support/commands/cliWorld.ts";
 
@@ -348,6 +350,17 @@ test("a gateway's directory is no community, and does not become one", () =>
       (await edso(["community", "init", "--scheme", "other", "--data", join(data, "new")])).error,
       "add --time-zone and --currency",
     );
+  }));
+
+test("a list of members names its guessed encoding, and --encoding changes it", () =>
+  withCommunity(async ({ data, must }) => {
+    const list = join(data, "../members.csv");
+    await writeFile(list, savedIn("windows-1250", `account;name;metering point\n2;Ben Dvořák;${BEN_IN}\n`));
+    const members = (...options) => must("community", "members", list, "--yes", ...options);
+    assert.match((await members()).error, /assumed to be windows-125[02], which gives Dvo.ák/);
+    assert.match((await members("--encoding", "windows-1252")).out, "Ben Dvoøák");
+    await members("--encoding", "windows-1250");
+    assert.match((await must("community", "members")).out, "Ben Dvořák");
   }));
 
 test.run();

@@ -289,6 +289,7 @@ export const HOMES: readonly Home[] = [
   { library: /^@lydell\/node-pty$/, home: /^drivers\/simulator\// },
   { library: /^commander$/, home: /^agent\/(cli|region)\// },
   { library: /^csv-parse\/sync$/, home: /^agent\/input\/tableFile\.ts$/ },
+  { library: /^jschardet$/, home: /^agent\/input\/detectEncoding\.ts$/ },
   { library: /^sax$/, home: /^agent\/input\/xmlElements\.ts$/ },
   { library: /^yaml$/, home: /^agent\/(config|input)\// },
   {

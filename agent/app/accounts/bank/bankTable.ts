@@ -1,6 +1,7 @@
 /** Finds the table in a bank's CSV file or sheet: its separator, the title rows, the header and the body. */
 
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
+import type { Encoding } from "../../../files/textEncoding.ts";
 import { ConfigError } from "../../../input/configError.ts";
 import { msg } from "../../../input/message.ts";
 import { cellsOf, readRows, SEPARATORS, tableFault, tableText } from "../../../input/tableFile.ts";
@@ -39,10 +40,10 @@ const readAmount = amountReader(["1.00"], null);
  *
  * @throws ConfigError `TABLE_INVALID`; BillingError `BANK_FILE_INVALID` if the file is too large
  */
-export function* csvTable(name: string, bytes: Uint8Array): Pausable<BankTable> {
+export function* csvTable(name: string, bytes: Uint8Array, encoding: Encoding): Pausable<BankTable> {
   if (bytes.length > MAX_CSV_BYTES)
     throw invalidFile(name, msg`is larger than ${MAX_CSV_BYTES} bytes`, msg`export a shorter period`);
-  const text = tableText(name, bytes);
+  const text = tableText(name, bytes, encoding);
   checkLines(name, text);
   const lines = text.split("\n", MAX_TITLE_ROWS);
   const [best] = SEPARATORS.flatMap((separator) => {

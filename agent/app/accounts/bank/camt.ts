@@ -8,6 +8,7 @@
 import type { Pausable } from "../../../base/pausable.ts";
 import { totalOf } from "../../../base/totalOf.ts";
 import { microCoinsOf } from "../../../core/market/coins.ts";
+import type { Encoding } from "../../../files/textEncoding.ts";
 import { isDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import { elementsAt, readXml, textAt, type XmlElement } from "../../../input/xmlElements.ts";
@@ -32,7 +33,7 @@ type EntryRow = StatementRow & { readonly amount: bigint };
  *
  * @throws BillingError `BANK_FILE_INVALID`
  */
-export function* readCamt(name: string, bytes: Uint8Array): Pausable<readonly Section[]> {
+export function* readCamt(name: string, bytes: Uint8Array, encoding: Encoding): Pausable<readonly Section[]> {
   const sections: Section[] = [];
   let rows: StatementRow[] = [];
   let count: number = 0;
@@ -57,7 +58,7 @@ export function* readCamt(name: string, bytes: Uint8Array): Pausable<readonly Se
     rows = [];
   };
   const handlers = { Ntry: onEntry, Rpt: onSection, Stmt: onSection, Ntfctn: onSection };
-  yield* readXml(bytes, handlers, (message) => invalidFile(name, message));
+  yield* readXml(bytes, handlers, (message) => invalidFile(name, message), encoding);
   return sections;
 }
 

@@ -7,9 +7,10 @@
 
 import type { Pausable } from "../../../base/pausable.ts";
 import { toHex } from "../../../core/bytes.ts";
-import { encodingOf } from "../../../files/textEncoding.ts";
+import { decodeAs, type Encoding } from "../../../files/textEncoding.ts";
+import { detectEncoding, encodingGuess } from "../../../input/detectEncoding.ts";
 import { msg } from "../../../input/message.ts";
-import { guessedEncoding, tableText } from "../../../input/tableFile.ts";
+import { tableText } from "../../../input/tableFile.ts";
 import { readWorkbook, WORKBOOK_PART } from "../../../input/workbook.ts";
 import { onlySheet } from "../../../input/workbookTable.ts";
 import { isZip, openZip } from "../../../input/zipArchive.ts";
@@ -55,30 +56,31 @@ export function* readStatement(bytes: Uint8Array, options: StatementOptions): Pa
   const { name, maxBytes = MAX_STATEMENT_BYTES } = options;
   if (bytes.length > maxBytes)
     throw invalidFile(name, msg`is larger than ${maxBytes} bytes`, msg`export a shorter period`);
-  if (isZip(bytes)) return { ...(yield* readArchive(bytes, options)), guessedEncoding: null };
-  const sections = yield* sectionsOf(name, bytes);
+  if (isZip(bytes)) return yield* readArchive(bytes, options);
+
+  const encoding = options.encoding ?? detectEncoding(bytes);
+  const sections = yield* sectionsOf(name, bytes, encoding);
   const statement =
     sections === null
-      ? yield* tableStatement("csv", yield* csvTable(name, bytes), options)
+      ? yield* tableStatement("csv", yield* csvTable(name, bytes, encoding), options)
       : yield* withoutColumns(sections, options);
-  return { ...statement, guessedEncoding: guessedEncoding(bytes) };
+  return { ...statement, guessedEncoding: options.encoding ? null : encodingGuess(bytes, encoding) };
 }
 
 /** Reads a workbook, or an archive of CAMT or MT940 files, which is how many banks deliver daily statements. */
-function* readArchive(
-  bytes: Uint8Array,
-  options: StatementOptions,
-): Pausable<Omit<Statement, "guessedEncoding">> {
+function* readArchive(bytes: Uint8Array, options: StatementOptions): Pausable<Statement> {
   const { name, maxBytes = MAX_STATEMENT_BYTES } = options;
   const files = openZip(bytes, maxBytes, (message) => invalidFile(name, message));
   if (files.has(WORKBOOK_PART)) {
     const sheets = yield* readWorkbook(name, bytes, maxBytes);
     const tables = sheets.filter(({ rows }) => headerIn(rows) !== null);
     const { rows } = onlySheet(name, tables.length > 0 ? tables : sheets);
-    return yield* tableStatement("xlsx", yield* tableOf(name, rows), options);
+    return { ...(yield* tableStatement("xlsx", yield* tableOf(name, rows), options)), guessedEncoding: null };
   }
   if (files.has("content.xml")) throw otherFormat(name, msg`an OpenDocument file`);
+
   let count = 0;
+  let guessedEncoding: Statement["guessedEncoding"] = null;
   const sections: (readonly Section[])[] = [];
   const packed = [...files]
     .filter(([path]) => !/\/$|^__MACOSX\//.test(path))
@@ -86,7 +88,12 @@ function* readArchive(
   for (const [path, unpack] of packed) {
     const inner = msg`${path.slice(0, 100)} in ${name}`;
     const content = unpack();
-    const found = isZip(content) ? null : yield* sectionsOf(inner, content);
+    const encoding = options.encoding ?? detectEncoding(content);
+    // The preview shows the first guess that matters for a name.
+    if (!options.encoding && !guessedEncoding?.words.length)
+      guessedEncoding = encodingGuess(content, encoding) ?? guessedEncoding;
+
+    const found = isZip(content) ? null : yield* sectionsOf(inner, content, encoding);
     if (found === null)
       throw invalidFile(inner, msg`is neither CAMT nor MT940`, msg`unpack the archive first`);
     for (const { rows } of found) count += rows.length || 1;
@@ -94,25 +101,27 @@ function* readArchive(
     sections.push(found);
     yield [sections.length, packed.length];
   }
-  return yield* withoutColumns(sections.flat(), options);
+  return { ...(yield* withoutColumns(sections.flat(), options)), guessedEncoding };
 }
 
 /** Reads a CAMT or MT940 file. Returns null for a file that may be a table. */
-function* sectionsOf(name: string, bytes: Uint8Array): Pausable<readonly Section[] | null> {
+function* sectionsOf(
+  name: string,
+  bytes: Uint8Array,
+  encoding: Encoding,
+): Pausable<readonly Section[] | null> {
   const start = toHex(bytes.subarray(0, 4));
   const binary = otherBinaries().find(([, signature]) => start.startsWith(signature));
   if (binary !== undefined) throw otherFormat(name, binary[0]);
-  const first = bytes.subarray(0, HEAD_BYTES);
-  const { encoding } = encodingOf(first);
-  const head = new TextDecoder(encoding === "windows-1252" ? "utf-8" : encoding).decode(first);
-  if (CAMT.test(head)) return yield* readCamt(name, bytes);
+  const head = decodeAs(bytes.subarray(0, HEAD_BYTES), encoding);
+  if (CAMT.test(head)) return yield* readCamt(name, bytes, encoding);
   const text = otherTexts().find(([, pattern]) => pattern.test(head));
   if (text !== undefined) throw otherFormat(name, text[0]);
   // Older German banking programs end a line with two at signs.
   const withLineFeeds = (written: string) =>
     head.includes("@@:") ? written.replaceAll("@@", "\n") : written;
   const lines = (written: string) => withLineFeeds(written).replace(/\{4:(?=:)/g, "$&\n");
-  return MT940.test(lines(head)) ? yield* readMt940(name, lines(tableText(name, bytes))) : null;
+  return MT940.test(lines(head)) ? yield* readMt940(name, lines(tableText(name, bytes, encoding))) : null;
 }
 
 function* withoutColumns(sections: readonly Section[], { name, mapping }: StatementOptions) {

@@ -5,6 +5,8 @@
  */
 
 import type { ColumnField, ColumnMapping } from "../../../config/stored/bankImportsFile.ts";
+import type { Encoding } from "../../../files/textEncoding.ts";
+import type { ColumnReport } from "../../../input/columnReport.ts";
 import type { FaultAdvice } from "../../../input/configError.ts";
 import type { DateOrder } from "../../../input/valueParsers.ts";
 
@@ -90,8 +92,7 @@ export type Statement = {
   readonly currency: string | null;
   /** Every column of a table, including the ignored ones. It is empty for CAMT and MT940. */
   readonly columns: readonly StatementColumn[];
-  /** The code page that was guessed, or null if the file is Unicode or plain ASCII. */
-  readonly guessedEncoding: string | null;
+  readonly guessedEncoding: ColumnReport["guessedEncoding"];
   /** Identifies a table's headings, or is null for CAMT and MT940. A mapping is kept under it. */
   readonly layout: string | null;
   /** The mapping that was applied, whether it was given or kept from an earlier import. */
@@ -110,6 +111,8 @@ export type StatementOptions = {
   /** The limit for the file, and for what an archive unpacks to. The default is {@link MAX_STATEMENT_BYTES}. */
   readonly maxBytes?: number | undefined;
   readonly dateOrder?: DateOrder | undefined;
+  /** The encoding, if the user has named it. */
+  readonly encoding?: Encoding | undefined;
   /** What the user says about the columns. It is applied on top of a kept mapping. */
   readonly mapping?: ColumnMapping | undefined;
   /** The mappings of earlier imports, by layout. */

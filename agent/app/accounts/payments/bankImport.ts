@@ -42,7 +42,7 @@ export type BankImport = {
 export async function openBankImport(
   accounting: Pick<Accounting, "dataDirectory" | "settings" | "importTerms" | "planPayments">,
   { name, bytes }: NamedFile,
-  options: Pick<Parameters<typeof readStatement>[1], "mapping" | "dateOrder" | "maxBytes">,
+  options: Pick<Parameters<typeof readStatement>[1], "mapping" | "dateOrder" | "encoding" | "maxBytes">,
   onProgress?: Progress,
 ): Promise<BankImport> {
   const { dataDirectory } = accounting;

@@ -15,6 +15,7 @@ import { type AccountsProps, accountOptions, Figure, Noted, numberColumn } from 
 import { Confirmation } from "../forms.tsx";
 import { accountText, dayText, money, t } from "../messages.ts";
 import { BankColumns } from "./bankColumns.tsx";
+import { EncodingChoice } from "./encodingChoice.tsx";
 
 type Request = Extract<ChangeRequest, { kind: "import" }>;
 
@@ -69,6 +70,11 @@ function ImportForm({ accounts, onDone }: AccountsProps & { onDone(): void }): V
           <FileField id="statement" label={t.bank.file} onChange={onFile} />
         </div>
       </div>
+      <EncodingChoice
+        guess={open?.preview.guessedEncoding ?? null}
+        chosen={request.value.encoding}
+        onChoose={(encoding) => choose({ encoding, answers: {}, pages: {} })}
+      />
       <div>
         {file.value && (columns.current.length > 0 || refusal?.code === "TABLE_INVALID") && (
           <BankColumns columns={columns.current} mapping={mapping} isNeeded={!open} onMapping={onMapping} />
@@ -81,7 +87,7 @@ function ImportForm({ accounts, onDone }: AccountsProps & { onDone(): void }): V
 
 function Preview({ onDone, ...props }: PreviewProps & { onDone(): void }): VNode {
   const { preview } = props.open;
-  const { format, isBalanceChecked, guessedEncoding, bookings, unanswered, groups } = preview;
+  const { format, isBalanceChecked, bookings, unanswered, groups } = preview;
   const texts =
     bookings === 0
       ? { text: t.rows.keep, done: t.rows.kept }
@@ -92,7 +98,6 @@ function Preview({ onDone, ...props }: PreviewProps & { onDone(): void }): VNode
         {t.bank.format(format.toUpperCase())}
         {isBalanceChecked && ` ${t.bank.balanceChecked}`}
       </p>
-      {guessedEncoding !== null && <p class="quiet">{t.columns.encoding(guessedEncoding)}</p>}
       {preview.warnings.map((warning) => (
         <p class="notice">{warning}</p>
       ))}

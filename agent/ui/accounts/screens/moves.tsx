@@ -144,7 +144,7 @@ function Tenant({ name, address }: Readonly<Record<"name" | "address", string>>)
   );
 }
 
-export function ColumnMeanings({ columns, guessedEncoding }: ColumnReport): VNode {
+export function ColumnMeanings({ columns }: ColumnReport): VNode {
   return (
     <section>
       <h2>{t.columns.title}</h2>
@@ -157,7 +157,6 @@ export function ColumnMeanings({ columns, guessedEncoding }: ColumnReport): VNod
           </li>
         ))}
       </ul>
-      {guessedEncoding !== null && <p class="quiet">{t.columns.encoding(guessedEncoding)}</p>}
     </section>
   );
 }

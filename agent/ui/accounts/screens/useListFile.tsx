@@ -2,22 +2,28 @@
 
 import type { VNode } from "preact";
 import { useContext, useState } from "preact/hooks";
+import type { Encoding } from "../../../files/textEncoding.ts";
 import { FileField, Select } from "../../shared/fields.tsx";
 import { LinkButton } from "../../shared/form.tsx";
 import { Actions } from "../actions.ts";
 import { Head } from "../components.tsx";
 import { t } from "../messages.ts";
+import { EncodingChoice } from "./encodingChoice.tsx";
 
 type Texts = Readonly<Record<"listText" | "file", string>>;
+type Choice = { readonly file: File | null; readonly dates: string; readonly encoding: Encoding | undefined };
+
+const NO_CHOICE: Choice = { file: null, dates: "", encoding: undefined };
 
 export function useListFile(kind: "moves" | "members", texts: Texts): { fields: VNode; clear(): void } {
   const actions = useContext(Actions);
-  const [{ file, dates }, setChoice] = useState({ file: null as File | null, dates: "" });
-  const choose = (file: File | null, dates: string) => {
-    setChoice({ file, dates });
+  const [choice, setChoice] = useState<Choice>(NO_CHOICE);
+  const choose = (part: Partial<Choice>) => {
+    const next = { ...choice, ...part };
+    setChoice(next);
     actions.clear();
-    if (file !== null)
-      actions.review({ kind, upload: "", ...((dates === "dmy" || dates === "mdy") && { dates }) }, file);
+    const dates = next.dates === "dmy" || next.dates === "mdy" ? next.dates : undefined;
+    if (next.file !== null) actions.review({ kind, upload: "", dates, encoding: next.encoding }, next.file);
   };
   const orders = { id: "dates", label: t.dates.label, options: Object.entries(t.dates.orders) };
   const fields = (
@@ -27,10 +33,15 @@ export function useListFile(kind: "moves" | "members", texts: Texts): { fields: 
       </Head>
       <p class="quiet">{texts.listText}</p>
       <div class="fields">
-        <FileField id="list" label={texts.file} onChange={(chosen) => choose(chosen, dates)} />
-        {file && <Select {...orders} value={dates} onChange={(order) => choose(file, order)} />}
+        <FileField id="list" label={texts.file} onChange={(file) => choose({ file, encoding: undefined })} />
+        {choice.file && <Select {...orders} value={choice.dates} onChange={(dates) => choose({ dates })} />}
       </div>
+      <EncodingChoice
+        guess={actions.reviewOf(kind)?.preview.report?.guessedEncoding ?? null}
+        chosen={choice.encoding}
+        onChoose={(encoding) => choose({ encoding })}
+      />
     </>
   );
-  return { fields, clear: () => choose(null, "") };
+  return { fields, clear: () => choose(NO_CHOICE) };
 }

@@ -195,8 +195,16 @@ export const de: Texts = {
     title: "So wurden die Spalten verstanden",
     ignored: "ignoriert",
     ignoredOnes: "Ignoriert:",
-    encoding: (name) =>
-      `Die Datei wurde als ${name} gelesen. Wenn Namen falsch aussehen, speichern Sie sie als CSV UTF-8.`,
+  },
+  encoding: {
+    label: "Zeichenkodierung der Datei",
+    names: {
+      "windows-1252": "Westeuropäisch (Windows-1252)",
+      "windows-1250": "Mitteleuropäisch (Windows-1250)",
+      "utf-8": "UTF-8",
+    },
+    gives: (words) =>
+      `Die Zeichenkodierung ist eine Vermutung. Wählen Sie eine andere, wenn diese Wörter falsch geschrieben sind: ${words}`,
   },
   dates: {
     label: "Reihenfolge von Tag und Monat",

@@ -167,7 +167,15 @@ export const en = {
     title: "How the columns were understood",
     ignored: "ignored",
     ignoredOnes: "Ignored:",
-    encoding: (name: string) => `The file was read as ${name}. If names look wrong, save it as CSV UTF-8.`,
+  },
+  encoding: {
+    label: "Encoding of the file",
+    names: {
+      "windows-1252": "Western European (Windows-1252)",
+      "windows-1250": "Central European (Windows-1250)",
+      "utf-8": "UTF-8",
+    },
+    gives: (words: string) => `The encoding is a guess. Choose another if these words are misspelt: ${words}`,
   },
   dates: {
     label: "Order of day and month",

@@ -3,19 +3,10 @@ import * as assert from "uvu/assert";
 import { columnLines } from "../../../../agent/input/columnReport.ts";
 import type { ConfigError } from "../../../../agent/input/configError.ts";
 import { parseTable, tableText } from "../../../../agent/input/tableFile.ts";
+import { savedIn } from "../../../support/base/codePages.ts";
 
 const HEADINGS = { name: ["mieter"], account: ["konto", "to"], until: ["to"] };
 const parsed = (text: string) => parseTable("t.csv", Buffer.from(text), HEADINGS, ["name"]);
-
-/** Encodes text as a Windows program would, by looking each character up in the code page. */
-function saved(text: string, codePage: string): Uint8Array {
-  const all = Uint8Array.from({ length: 256 }, (_, byte) => byte);
-  const characters = [...new TextDecoder(codePage).decode(all, { stream: true })];
-  return Uint8Array.from(text, (character) => {
-    assert.ok(characters.includes(character), `${codePage} has no ${character}`);
-    return characters.indexOf(character);
-  });
-}
 
 test("names and addresses stay as written, while numbers lose their look-alike characters", () => {
   const names = [
@@ -60,27 +51,47 @@ test("two columns for one value are refused with their places", () => {
   );
 });
 
-test("a single Central European name is enough to read a file as Windows-1250", () => {
-  const names = `Michał Wałęsa Kamiński Łódź Śliwa Dąbrowska Żółć Dvořák Jiří Čech Kovač Němec Růžička Šťastný Ľubomír
-    Petrović Đorđević Erdős Győr Ştefănescu Niţă`;
-  for (const name of names.split(/\s+/)) {
-    const text = `Müller;${name};12,50 €`;
-    assert.is(tableText("t.csv", saved(text, "windows-1250")), text);
+test("lists of Western and Central European names are read in their code page, with the euro sign", () => {
+  for (const [codePage, names] of [
+    ["windows-1252", "Jürgen Müller,Hauptstraße 3"],
+    ["windows-1252", "Hélène Lefèvre,François Noël,Chloé Bègue"],
+    ["windows-1252", "João Simões,Inês Gonçalves"],
+    ["windows-1252", "Søren Bjørn,Åse Sæther"],
+    ["windows-1250", "Jiří Dvořák,Věra Černá"],
+    ["windows-1250", "Łukasz Wójcik,Małgorzata Dąbrowska"],
+    ["windows-1250", "Győző Tóth,Lőrinc Szűcs"],
+  ] as const) {
+    const text = `name;amount\n${names.replaceAll(",", ";12,50 €\n")};1 €`;
+    assert.is(tableText("t.csv", savedIn(codePage, text)), text);
   }
 });
 
-test("Western European names, fractions and the euro sign are read as Windows-1252", () => {
-  const names = `Müller Hélène Lefèvre Rivière François Søren Bjørn Åse Ærø Muñoz João Gonçalves Simões Niccolò Città
-    Þórður Noël Œuvre 12½ 2º Nº m³ £5 Šimek`;
-  for (const name of names.split(/\s+/)) {
-    const text = `${name};12,50 €`;
-    assert.is(tableText("t.csv", saved(text, "windows-1252")), text);
+test("Unicode is read with and without a byte-order mark", () => {
+  const text = "name;konto\nJiří Müller;1";
+  for (const marked of [text, `\ufeff${text}`]) {
+    const wide = () => Buffer.from(marked, "utf16le");
+    for (const bytes of [Buffer.from(marked), wide(), wide().swap16()])
+      assert.is(tableText("t.csv", bytes), text);
   }
 });
 
-test("the report says when the encoding is a guess", () => {
-  const table = parseTable("t.csv", saved("name\nMichał\n", "windows-1250"), HEADINGS, ["name"]);
-  assert.match(columnLines(table).join("\n"), "assumed to be windows-1250");
+test("the first umlaut may lie anywhere in a large file", () => {
+  const text = `${"name;1\n".repeat(50_000)}Müller;2\n`;
+  for (const bytes of [Buffer.from(text), savedIn("windows-1252", text)])
+    assert.ok(tableText("t.csv", bytes) === text);
+});
+
+test("a short list that ends in the end-of-file character of DOS keeps its umlauts", () => {
+  assert.is(tableText("t.csv", savedIn("windows-1252", "name\nMüller\n\u001a")), "name\nMüller\n");
+});
+
+test("the report names a guessed encoding, with the words that would be different in the other", () => {
+  const list = savedIn("windows-1250", "name\nMichał Wałęsa\nAnna Müller\nMichał Dąbrowski\n");
+  assert.is(
+    columnLines(parseTable("t.csv", list, HEADINGS, ["name"])).at(-1),
+    "encoding: assumed to be windows-1250, which gives Michał, Wałęsa, Dąbrowski; " +
+      "if that is misspelt, use --encoding windows-1252",
+  );
   assert.is(parsed("name\nMichał\n").guessedEncoding, null);
 });
 

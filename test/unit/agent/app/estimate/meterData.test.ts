@@ -7,7 +7,6 @@ import type { EstimateView } from "../../../../../agent/api/printed/estimate.ts"
 import { homesOf } from "../../../../../agent/app/estimate/meterData/homes.ts";
 import { readMeterFile } from "../../../../../agent/app/estimate/meterData/readMeterFile.ts";
 import { type DataFlags, readOptionsOf } from "../../../../../agent/cli/estimate/dataOptions.ts";
-import { encodingOf } from "../../../../../agent/files/textEncoding.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import { csv, estimateOf, type Files, refusalOf } from "../../../../support/commands/estimateRun.ts";
 
@@ -503,13 +502,5 @@ test("the series of a file keep the memory into which its columns were read", ()
     );
     assert.is(new Set(channels.map(({ series }) => series.milliWh.buffer)).size, 1);
   }));
-
-test("a character of UTF-8 may lie anywhere in a large file, and so may one of another encoding", () => {
-  for (const padding of [65_534, 65_535, 65_536, 200_000]) {
-    const text = `${"a".repeat(padding)}€ü`;
-    assert.is(encodingOf(Buffer.from(text)).encoding, "utf-8");
-    assert.is(encodingOf(Buffer.from(text, "latin1")).encoding, "windows-1252");
-  }
-});
 
 test.run();

@@ -29,7 +29,7 @@ test("the statements of a file may have 100,000 rows together", async () => {
 
 test("CAMT is refused as soon as its entries and its empty statements are too many", () => {
   const start = `<Document>${"<Stmt/>".repeat(99_999)}<Stmt>${entryOf("5", "").repeat(2)}`;
-  return hasTooManyRows(readCamt("file", Buffer.from(start)));
+  return hasTooManyRows(readCamt("file", Buffer.from(start), "utf-8"));
 });
 
 test("MT940 may have many more fields than rows", () => {

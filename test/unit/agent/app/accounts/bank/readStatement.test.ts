@@ -15,6 +15,7 @@ import {
   workbookOf,
   zipOf,
 } from "../../../../../support/accounts/bankFiles.ts";
+import { savedIn } from "../../../../../support/base/codePages.ts";
 
 const test = suite("reading bank files");
 const RETURNED = ["payment 0001 61.50", "bounced 0001 -61.50"];
@@ -149,6 +150,20 @@ test("CAMT is read with namespace prefixes, as camt.052 and camt.054, in UTF-16 
     zipOf({ "a.xml": CAMT }),
   ])
     assert.equal(outcomes(file), outcomes(CAMT));
+});
+
+test("every format reports a guessed encoding, and is read in the one that the user names", () => {
+  const mt940 = ":20:X\n:60F:C261230EUR0,\n:61:2612301230C5,NTRF\n:86:166?20Strom?32NAME\n:62F:C261230EUR5,";
+  const camt = camtOf(entryOf("5", "<TxDtls><RltdPties><Dbtr><Nm>NAME</Nm></Dbtr></RltdPties></TxDtls>"));
+  const [csv, ...others] = ["Datum;Name;Text;Betrag\n30.12.2026;NAME;Strom;5", mt940, camt].map((text) =>
+    savedIn("windows-1250", text.replace("NAME", "Dvořák")),
+  );
+  for (const file of [csv, ...others, ...others.map((content) => zipOf({ a: content }))]) {
+    const guessed = statementOf(file);
+    assert.equal(guessed.guessedEncoding?.words, [guessed.rows[0]?.payer]);
+    const payerIn = (encoding) => statementOf(file, { encoding }).rows[0]?.payer;
+    assert.equal([payerIn("windows-1250"), payerIn("windows-1252")], ["Dvořák", "Dvoøák"]);
+  }
 });
 
 test("MT940 is read with code words, and with an entry date in the next year", () => {
