@@ -5,7 +5,7 @@
  * @source docs/reference/accounts.md, "Reserved texts"
  */
 
-import { OFF_LEDGER_TEXT, postedUntilMs } from "../../../core/ledger/reports/offLedgerText.ts";
+import { OFF_LEDGER_TEXT, postedBefore } from "../../../core/ledger/reports/offLedgerText.ts";
 import { msg } from "../../../input/message.ts";
 import type { Parsed } from "../../../input/valueParsers.ts";
 
@@ -19,7 +19,7 @@ const LEADING_DAY = /^\d{4}-\d\d-\d\d, /;
 type Described = { readonly text?: string | undefined };
 
 export function isOffLedger({ text = "" }: Described): boolean {
-  return text === OFF_LEDGER_TEXT || postedUntilMs(text) !== null;
+  return text === OFF_LEDGER_TEXT || postedBefore(text) !== null;
 }
 
 export function isReversal({ text }: Described): boolean {

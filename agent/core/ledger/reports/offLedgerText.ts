@@ -8,15 +8,15 @@
 /** The text of such a posting. It is no payment, so no bill lists it. */
 export const OFF_LEDGER_TEXT = "Billed outside the ledger";
 
-const WITH_TIME = new RegExp(`^${OFF_LEDGER_TEXT} until (\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\dZ)$`);
+const WITH_INTERVAL = new RegExp(`^${OFF_LEDGER_TEXT} before interval (\\d{1,15})$`);
 
-/** Returns the reason of a posting that includes the differences that were booked before a time. */
-export function offLedgerTextUntil(untilMs: number): string {
-  return `${OFF_LEDGER_TEXT} until ${new Date(untilMs).toISOString().replace(".000", "")}`;
+/** Returns the reason of a posting that includes the differences that were booked before an interval. */
+export function offLedgerTextBefore(interval: number): string {
+  return `${OFF_LEDGER_TEXT} before interval ${interval}`;
 }
 
-/** The inverse of {@link offLedgerTextUntil}. Returns null for any other reason. */
-export function postedUntilMs(reason: string): number | null {
-  const untilMs = Date.parse(WITH_TIME.exec(reason)?.[1] ?? "");
-  return untilMs >= 0 ? untilMs : null;
+/** The inverse of {@link offLedgerTextBefore}. Returns null for any other reason. */
+export function postedBefore(reason: string): number | null {
+  const interval = WITH_INTERVAL.exec(reason)?.[1];
+  return interval === undefined ? null : Number(interval);
 }
