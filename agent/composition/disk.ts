@@ -34,6 +34,7 @@ import { METER_SERIES_FILE } from "../config/stored/seriesFiles.ts";
 import { isAgentError } from "../core/errors.ts";
 import { replaceDurably } from "../files/durableFile.ts";
 import { blockRun } from "../history/storedBlocks.ts";
+import { differenceFiles } from "../history/totals/differenceFiles.ts";
 import type { ArchiveStore } from "../ports/archiveStore.ts";
 import type { LedgerStore } from "../ports/ledgerStore.ts";
 import type { Closers } from "../services/base/closers.ts";
@@ -100,6 +101,7 @@ export async function openDisk(
     disk: dataDisk(dataDirectory),
     clockNotes: clockNoteFiles(dataDirectory),
     statements: statementsIn(dataDirectory),
+    differences: differenceFiles(dataDirectory),
     counterSeriesStore: addressFile(join(dataDirectory, METER_SERIES_FILE)),
     meterRecordStore: durableFile(join(dataDirectory, "meter-records.json"), MAX_METER_RECORDS_BYTES),
     counterCheckStore: durableFile(join(dataDirectory, "counter-checks.json")),

@@ -10,7 +10,10 @@ import type { StartedAgent } from "../services/startAgent.ts";
 export function startTotals(
   dataDirectory: string,
   { ledger, view, onFault }: StartedAgent,
-  { self, ...modules }: Pick<AgentModules, "context" | "self" | "store" | "disk" | "clock" | "logger">,
+  {
+    self,
+    ...modules
+  }: Pick<AgentModules, "context" | "self" | "store" | "disk" | "clock" | "logger" | "differences">,
 ): () => Promise<void> {
   const keeper = new TotalsUpdater({
     ...modules,
@@ -19,7 +22,7 @@ export function startTotals(
     ledger,
     history: view.history,
     onFailure: (error) => isLedgerDamage(error) && onFault(error),
-    onCommit: (listener) => view.onCommit(listener),
+    onCommit: (listener) => ledger.onCommit(({ block }) => listener(block)),
   });
   keeper.start();
   return () => keeper.stop();

@@ -9,6 +9,7 @@ import type { ChangeStore } from "../ports/changeStore.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClockNotes } from "../ports/clockNotes.ts";
 import type { CounterSeriesStore } from "../ports/counterSeriesStore.ts";
+import type { DifferenceStore } from "../ports/differenceStore.ts";
 import type { DiskSpace } from "../ports/diskSpace.ts";
 import type { Dispatchable } from "../ports/dispatchable.ts";
 import type { DisplayNameStore } from "../ports/displayNameStore.ts";
@@ -86,6 +87,8 @@ export type AgentModules = OpenRecords &
     readonly store: LedgerStore;
     /** Archives this household's part of the blocks before they are pruned. If absent, nothing is pruned. */
     readonly statements?: ArchiveStore;
+    /** The stored results of the final settlement, from which the household's part goes into its archives. */
+    readonly differences?: DifferenceStore;
     /** The number of damaged ledgers that have been moved aside in this data directory. */
     readonly ledgersMovedAside: number;
     readonly disk: DiskSpace;

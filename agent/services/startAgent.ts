@@ -30,7 +30,7 @@ import { VotingRight } from "./voting/votingRight.ts";
 export type StartedAgent = Pick<NotifierModules, "mayLast"> & {
   /** The implementation of the local API. */
   readonly view: AgentView;
-  readonly ledger: Pick<LedgerService, "next" | "state">;
+  readonly ledger: Pick<LedgerService, "next" | "state" | "onCommit">;
   readonly changes: ChangeQueue;
   /** The integrations that start after the agent add themselves here, so that Health shows their failures. */
   readonly integrations: Set<Integration>;

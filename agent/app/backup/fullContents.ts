@@ -29,7 +29,7 @@ export type FilePiece = readonly [path: string, content: Uint8Array];
  * ahead of it or missing from both. Statements and bills are read after it, so that none that it needs is missing.
  */
 const BEFORE_LEDGER = [".", "grid-admin", "accounts/sheets", "accounts/waiting", "records"];
-const AFTER_LEDGER = ["statements"];
+const AFTER_LEDGER = ["statements", "differences"];
 const FOLDERS = [...BEFORE_LEDGER.slice(1), ...AFTER_LEDGER].join("|");
 /**
  * The only paths that a backup may contain, so that a restore cannot write anywhere else. Unfinished files

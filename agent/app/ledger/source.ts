@@ -13,6 +13,8 @@ import type { Hash } from "../../core/hash.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { type Height, height } from "../../core/units.ts";
 import type { BlockReader } from "../../history/storedBlocks.ts";
+import { differenceFiles } from "../../history/totals/differenceFiles.ts";
+import type { DifferenceStore } from "../../ports/differenceStore.ts";
 import type { FrameSet } from "../../ports/frameStore.ts";
 import type { GatewayAccess, LedgerReader } from "../dependencies.ts";
 import { AppError } from "../failures/appError.ts";
@@ -40,6 +42,8 @@ export type BlockSource = BlockReader & {
 export type StateSource = BlockSource & {
   readonly kind?: LedgerSource["kind"];
   readonly history: Pick<LedgerHistory, "stateAfter" | "changeAbove">;
+  /** The stored results of the final settlement. Without them, each is computed from the blocks. */
+  readonly differences?: DifferenceStore;
 };
 
 /** Read access to all of a ledger. */
@@ -48,6 +52,7 @@ export type LedgerSource = BlockReader & {
   /** Direct access to the state and the outbox on disk, or null if the source is a running agent. */
   readonly reader: LedgerReader | null;
   readonly history: LedgerHistory;
+  readonly differences?: DifferenceStore;
   head(): Promise<SourceHead>;
   frames(framesHash: Hash): Promise<FrameSet | null>;
   close(): Promise<void>;
@@ -75,9 +80,10 @@ export async function openLedgerSource(
   order: SourceOrder,
   dependencies: GatewayAccess,
 ): Promise<LedgerSource> {
-  return firstThatOpens(places, order, dependencies).catch(async (error: unknown) =>
+  const source = await firstThatOpens(places, order, dependencies).catch(async (error: unknown) =>
     rethrow((await whileStarting(error, dependencies.nowMs(), places.api.socket)) ?? error),
   );
+  return { ...source, differences: differenceFiles(places.dataDirectory) };
 }
 
 async function firstThatOpens(

@@ -52,7 +52,7 @@ export type Claims = {
  */
 export function generatedByFuel(
   member: Pick<EnrolmentBody, "meters">,
-  measured: Measured,
+  measured: Pick<Measured, "meters" | "generated">,
   isAdjusted = false,
 ): FuelAmounts {
   const periods = meterPeriodsOf(member, measured);

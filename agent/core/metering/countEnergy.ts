@@ -65,7 +65,7 @@ export function countEnergy(facts: CountingFacts): CountedEnergy {
   // energy, up to the rating, and not at all if it is implausible.
   const hasArrears = content.kind === "measured" && !canCarry(periods);
   const owed = hasArrears ? advanceOf(unreadGenerators(member, content), "generation") : 0n;
-  const arrears = wh(owed > bounds.believed * madeIn ? 0n : least(owed, bounds.rated * madeIn));
+  const arrears = paidArrears(owed, bounds, madeIn);
 
   // The arrears are taken out first, because the bounds apply only to the energy of the reading's own intervals.
   const stated = pieceEnergy(reading, member, piece);
@@ -91,6 +91,11 @@ export function countEnergy(facts: CountingFacts): CountedEnergy {
     overRating: wh(beyond > 0n ? beyond : 0n),
     piece: noted(piece, content.kind === "measured" ? bidirectionalWh(periods, met) : 0n, unreadSince),
   };
+}
+
+/** Returns how much counts of the energy that unread generators made in `madeIn` intervals. */
+export function paidArrears(owed: bigint, { believed, rated }: ConnectionBounds, madeIn: bigint): Wh {
+  return wh(owed > believed * madeIn ? 0n : least(owed, rated * madeIn));
 }
 
 /**

@@ -9,6 +9,7 @@ import type { Hash } from "../../core/hash.ts";
 import { type Block, blockHash, readBlock } from "../../core/ledger/blocks/block.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import { type OpenedArchive, openArchive } from "../../core/ledger/reports/archive.ts";
+import type { FinalBlock } from "../../core/ledger/reports/difference.ts";
 import { isInclusionProofValid } from "../../core/ledger/reports/inclusionProof.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { height } from "../../core/units.ts";
@@ -27,6 +28,8 @@ export type ChainSource = BlockReader & {
   /** The statement archives, sorted by first block. */
   readonly archives: readonly BlockExtent[];
   readonly archive: LedgerHistory["volume"];
+  /** Adds the final settlement's differences to a whole block. Without it, only archived blocks have them. */
+  readonly complete?: (block: Block) => Promise<FinalBlock>;
 };
 
 /** Reads blocks from the ledger or the archives, caching the last archive and the last batch of blocks. */
@@ -81,7 +84,7 @@ export class HeldChain {
    *
    * @throws TotalsError `TOTALS_SOURCE`
    */
-  async provenBlock(at: number): Promise<Block> {
+  async provenBlock(at: number): Promise<FinalBlock> {
     if (at < this.whole.first) {
       const inclusionProof = await this.#inclusionProof(at);
       if (inclusionProof !== undefined && isInclusionProofValid(inclusionProof)) return inclusionProof.block;
@@ -89,7 +92,7 @@ export class HeldChain {
       const stored = await this.#stored(at);
       const read = stored && readBlock(stored.block);
       if (read?.kind === "accept" && read.value.header.height === at && isBound(read.value))
-        return read.value;
+        return this.#source.complete?.(read.value) ?? read.value;
     }
     throw new TotalsError("TOTALS_SOURCE", { height: at });
   }

@@ -11,16 +11,21 @@ import {
 import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { height } from "../../core/units.ts";
+import { FinalBlocks, type FinalSource } from "../finalBlocks.ts";
 import { type ChainSource, HeldChain } from "./heldChain.ts";
+import { TotalsError } from "./totalsError.ts";
 import { seriesOf, type TotalsFile, type TotalsFiles } from "./totalsFiles.ts";
 
 /** A gateway's ledger and its totals. */
-export type TotalsSource = Pick<ChainSource, "context" | "head" | "block" | "blocks"> & {
-  readonly history: Pick<LedgerHistory, "changeAbove" | "volumes" | "volume">;
-  readonly files: TotalsFiles;
-  /** The member id or the name of the gateway's household. */
-  readonly self: string;
-};
+export type TotalsSource = Pick<ChainSource, "context" | "head" | "block" | "blocks"> &
+  Pick<FinalSource, "differences" | "isKeeper" | "pace"> & {
+    readonly history: Pick<LedgerHistory, "changeAbove" | "volumes" | "volume" | "stateAfter">;
+    readonly files: TotalsFiles;
+    /** The member id or the name of the gateway's household. */
+    readonly self: string;
+    /** A caller that opens the totals repeatedly passes one, so that it can continue its replay. */
+    readonly finalBlocks?: FinalBlocks;
+  };
 
 export type OpenedTotals = {
   readonly context: LedgerContext;
@@ -38,7 +43,19 @@ export type OpenedTotals = {
 export async function openTotals(source: TotalsSource): Promise<OpenedTotals> {
   const { context, head, history, files, self } = source;
   const archives = head.base === 0 ? [] : await history.volumes();
-  const chain = new HeldChain({ ...source, archives, archive: (first) => history.volume(first) });
+  const { finalBlocks = new FinalBlocks(context) } = source;
+  const finalSource: FinalSource = {
+    ...source,
+    base: async () => head.base,
+    stateAfter: (at) => history.stateAfter(at),
+    unreadable: (at) => new TotalsError("TOTALS_SOURCE", { height: at }),
+  };
+  const chain = new HeldChain({
+    ...source,
+    archives,
+    archive: (first) => history.volume(first),
+    complete: (block) => finalBlocks.complete(block, finalSource),
+  });
   let streetHistory = openStreetHistory(context.genesis, genesisState(context), context.epochs);
   let change = await history.changeAbove(height(0));
   for (; change !== null && change.height <= head.height; change = await history.changeAbove(change.height))

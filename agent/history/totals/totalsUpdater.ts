@@ -1,23 +1,29 @@
 /**
  * Keeps the totals of a running agent up to date. It runs a pass after startup, when a block completes a UTC
- * day, and when the ledger's first block changes. No timer runs between passes.
+ * day or brings late energy, and when the ledger's first block changes. No timer runs between passes.
  *
  * @source docs/contributing/daily-totals.md, "Writing and rebuilding"
  */
+import type { Block } from "../../core/ledger/blocks/block.ts";
+import { lateEnergyIn } from "../../core/ledger/final/lateEnergy.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { DAY_MS } from "../../core/units.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { DiskSpace } from "../../ports/diskSpace.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { Logger } from "../../ports/logger.ts";
+import { FinalBlocks } from "../finalBlocks.ts";
 import { nextBoundary } from "./nextBoundary.ts";
 import type { TotalsSource } from "./openTotals.ts";
 import { updateTotals } from "./updateTotals.ts";
 
-export type TotalsUpdaterModules = Pick<TotalsSource, "context" | "history" | "files" | "self"> & {
+export type TotalsUpdaterModules = Pick<
+  TotalsSource,
+  "context" | "history" | "files" | "self" | "differences"
+> & {
   readonly store: Pick<LedgerStore, "base" | "block" | "blocks">;
   readonly ledger: { readonly state: Pick<LedgerState, "height" | "nextInterval" | "records"> };
-  readonly onCommit: (listener: () => void) => Cancel;
+  readonly onCommit: (listener: (block?: Block) => void) => Cancel;
   readonly disk: Pick<DiskSpace, "status">;
   readonly clock: Pick<Clock, "monotonicMs" | "after">;
   readonly logger: Logger;
@@ -44,7 +50,10 @@ const MIN_FREE_BYTES = 134_217_728;
 
 export class TotalsUpdater {
   readonly #modules: TotalsUpdaterModules;
-  /** The current day and the ledger's base when the last pass started. */
+  readonly #finalBlocks: FinalBlocks;
+  /** The newest block with late energy since the start. */
+  #lateHeight = 0;
+  /** The result of `#position` when the last pass started. */
   #covered = "";
   #running: Promise<void> | null = null;
   #isFirstPass = true;
@@ -55,10 +64,16 @@ export class TotalsUpdater {
 
   constructor(modules: TotalsUpdaterModules) {
     this.#modules = modules;
+    this.#finalBlocks = new FinalBlocks(modules.context);
   }
 
   start(): void {
-    this.#unsubscribe = this.#modules.onCommit(() => this.#runIfDue());
+    this.#unsubscribe = this.#modules.onCommit((block) => {
+      const { intervalMs } = this.#modules.context.genesis;
+      if (block !== undefined && lateEnergyIn(block, intervalMs).length > 0)
+        this.#lateHeight = block.header.height;
+      this.#runIfDue();
+    });
     this.#runIfDue();
   }
 
@@ -86,7 +101,7 @@ export class TotalsUpdater {
 
   #position(): string {
     const { context, ledger, store } = this.#modules;
-    return `${nextBoundary(ledger.state.nextInterval, context.genesis.intervalMs, DAY_MS)} ${store.base}`;
+    return `${nextBoundary(ledger.state.nextInterval, context.genesis.intervalMs, DAY_MS)} ${store.base} ${this.#lateHeight}`;
   }
 
   async #pass(): Promise<void> {
@@ -100,6 +115,7 @@ export class TotalsUpdater {
     const report = await updateTotals({
       ...this.#modules,
       head,
+      finalBlocks: this.#finalBlocks,
       nextInterval,
       hasRecords: records !== null,
       block: (at) => store.block(at),

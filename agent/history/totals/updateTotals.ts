@@ -8,6 +8,7 @@ import { type BlockHeader, blockHash } from "../../core/ledger/blocks/block.ts";
 import { withArchive } from "../../core/ledger/reports/archive.ts";
 import { keysOf } from "../../core/ledger/reports/streetHistory.ts";
 import { DAY_MS } from "../../core/units.ts";
+import { improvableDifferences, removePrunedDifferences } from "../storedDifferences.ts";
 import { AccountTotalsBuilder } from "./accountTotals.ts";
 import { gapsIn } from "./gaps.ts";
 import type { Heights } from "./heldChain.ts";
@@ -41,7 +42,7 @@ export type UpdateReport = {
  * @throws TotalsError `TOTALS_SOURCE`, `TOTALS_WRITE`; StoreError
  */
 export async function updateTotals(modules: UpdateModules): Promise<UpdateReport> {
-  return new Pass(modules, await openTotals(modules)).run();
+  return new Pass(modules, await openTotals({ ...modules, isKeeper: true })).run();
 }
 
 class Pass {
@@ -59,12 +60,21 @@ class Pass {
   }
 
   async run(): Promise<UpdateReport> {
-    const { files } = this.#modules;
+    const { files, differences, head } = this.#modules;
     const { whole, pruned } = this.#opened.chain;
-    const valid = await this.#validDays();
+
+    // A day is added up again if older blocks have arrived, with which more of its late energy can be settled.
+    const improvable = differences ? await improvableDifferences(differences, head.base) : [];
+    const valid = (await this.#validDays()).filter(
+      ({ first, last }) => !improvable.some(({ height }) => first <= height && height <= last),
+    );
+
     // Newer gaps come first. Within a gap the oldest day comes first, because each day begins where the last one ended.
     for (const range of [whole, ...pruned.toReversed()])
       for (const gap of gapsIn(range, valid).toReversed()) await this.#fill(gap);
+
+    for (const { name } of improvable) await differences?.remove(name);
+    if (differences) await removePrunedDifferences(differences, { ...this.#modules, base: head.base });
     const unused = (await files.names()).filter((name) => !this.#kept.has(name));
     for (const name of unused) await files.remove(name);
     const counts = { files: this.#kept.size, written: this.#written, removed: unused.length };
@@ -113,7 +123,7 @@ class Pass {
     let block = await chain.provenBlock(gap.first);
     const opening = block.header;
     const dayEnd = nextBoundary(opening.from, intervalMs, DAY_MS);
-    if (dayEnd > nextInterval) return gap;
+    if (dayEnd > nextInterval) return this.#keepDifferences(gap);
     const own = new HouseholdTotalsBuilder(keys, intervalMs);
     const accounts =
       gap.first < chain.whole.first ? null : new AccountTotalsBuilder(streetHistory, intervalMs);
@@ -137,6 +147,17 @@ class Pass {
       await this.#write({ ...day, series: seriesOf("accounts", context) }, accounts.totals());
     await this.#write({ ...day, series: seriesOf("household", context, keys) }, own.totals());
     return day;
+  }
+
+  /** Reads the blocks of a day that is not over, which stores their differences for the household's screens. */
+  async #keepDifferences(gap: Heights): Promise<Heights> {
+    const { differences, pace } = this.#modules;
+    const { chain } = this.#opened;
+    for (let at = Math.max(gap.first + 1, chain.whole.first); differences && at <= gap.last; at++) {
+      await chain.provenBlock(at);
+      await pace();
+    }
+    return gap;
   }
 
   /**

@@ -42,6 +42,7 @@ import { NeededPast } from "./neededPast.ts";
 /** The dependencies of {@link LedgerKeeper}. */
 export type KeeperModules = ChainModules &
   Retention &
+  Pick<PruningModules, "differences"> &
   Pick<DepartureModules, "keepsCommunity"> & {
     readonly enrolled: PruningModules["enrolled"];
     /** The store for statement archives. Without it, nothing is pruned. */

@@ -4,6 +4,8 @@
  *
  * @source docs/concepts/data-retention.md, "What is kept"
  */
+
+import { encode } from "../../core/codec.ts";
 import type { BlockHeader } from "../../core/ledger/blocks/block.ts";
 import { readBlock } from "../../core/ledger/blocks/block.ts";
 import { readHeader } from "../../core/ledger/blocks/header.ts";
@@ -12,6 +14,8 @@ import { validateLink } from "../../core/ledger/chain/certifiedState.ts";
 import { daysOf, isExpired, keptDaysAt, type Retention } from "../../core/ledger/chain/retention.ts";
 import { snapshotAbove } from "../../core/ledger/chain/snapshotPlan.ts";
 import { encodeArchive, FULL_ARCHIVE_BYTES } from "../../core/ledger/reports/archive.ts";
+import { type BlockDifferences, ownDifferences } from "../../core/ledger/reports/difference.ts";
+import { cborDifferences } from "../../core/ledger/reports/differenceCodec.ts";
 import {
   encodeInclusionProof,
   inclusionProofOf,
@@ -29,8 +33,11 @@ import type { MemberId } from "../../core/membership/address.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { Height, IntervalIndex } from "../../core/units.ts";
 import { height } from "../../core/units.ts";
+import { FinalBlocks, type FinalSource } from "../../history/finalBlocks.ts";
 import type { ArchiveStore } from "../../ports/archiveStore.ts";
+import type { DifferenceStore } from "../../ports/differenceStore.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
+import { ledgerHistory } from "./ledgerHistory.ts";
 import type { ChainModules } from "./ledgerOpening.ts";
 import { damagedBy, ledgerDamaged, provenSnapshot, recompute, storedBlock } from "./ledgerOpening.ts";
 import { changesBetween } from "./storedRosterHistory.ts";
@@ -39,6 +46,7 @@ import { changesBetween } from "./storedRosterHistory.ts";
 export type PruningModules = ChainModules &
   Retention & {
     readonly statements: ArchiveStore;
+    readonly differences?: DifferenceStore;
     readonly enrolled: Pick<RosterMember, "id" | "name">;
   };
 
@@ -146,12 +154,20 @@ async function writeArchive(
   const { store, statements } = modules;
 
   const inclusionProofs: Uint8Array[] = [];
+  const differences = new Map<Height, BlockDifferences>();
+  const finalBlocks = new FinalBlocks(modules.context);
   let place: ChainPlace = opening;
   for (let bytes = 0; place.height < last && bytes < FULL_ARCHIVE_BYTES; ) {
     const next = await inclusionProofAbove(modules, place, keys);
     inclusionProofs.push(next.excerpt);
     bytes += next.excerpt.length;
     place = next.place;
+
+    const { final } = await finalBlocks.complete(next.block, finalSource(modules, opening.height));
+    if (final === undefined) continue;
+    const own = ownDifferences(final, keys);
+    differences.set(place.height, own);
+    bytes += encode(cborDifferences(own)).length;
   }
 
   const state = store.snapshotHeights().includes(place.height)
@@ -169,6 +185,7 @@ async function writeArchive(
     opening: opening.height === 0 ? null : await certified(opening),
     inclusionProofs,
     closing,
+    differences,
   };
   const range = {
     first: opening.height + 1,
@@ -179,6 +196,17 @@ async function writeArchive(
 
   await statements.keep(range, encodeArchive(archive));
   return closing;
+}
+
+/** Returns the oldest run of blocks, which follows block `base`, for the final settlement. */
+function finalSource({ store, differences }: PruningModules, base: Height): FinalSource {
+  return {
+    block: (at) => store.block(at),
+    base: async () => base,
+    stateAfter: ledgerHistory(store).stateAfter,
+    unreadable: (at) => ledgerDamaged(at, "BLOCK_MISSING"),
+    differences,
+  };
 }
 
 async function inclusionProofAbove(
@@ -193,5 +221,5 @@ async function inclusionProofAbove(
   if (read.kind !== "accept") throw damagedBy(stored.height, read);
   const inclusionProof = inclusionProofOf(read.value, keys);
   if (!isInclusionProofValid(inclusionProof)) throw ledgerDamaged(stored.height, "BODY_OTHER");
-  return { excerpt: encodeInclusionProof(inclusionProof), place: linked.value };
+  return { excerpt: encodeInclusionProof(inclusionProof), place: linked.value, block: read.value };
 }

@@ -133,7 +133,12 @@ export const ROWS: readonly Row[] = [
     may: [/^agent\/(core|files|history)\//, NODE],
     mayTypes: [CONTRACTS],
   },
-  { rule: "history-imports", from: /^agent\/history\//, may: [/^agent\/core\//], mayTypes: [CONTRACTS] },
+  {
+    rule: "history-imports",
+    from: /^agent\/history\//,
+    may: [/^agent\/core\//, /^agent\/history\/\w+\.ts$/],
+    mayTypes: [CONTRACTS],
+  },
   { rule: "codes-imports", from: /^agent\/codes\//, may: [/^agent\/codes\//] },
   { rule: "ports-imports", from: /^agent\/ports\//, may: [], mayTypes: [/^agent\/(core|ports)\//] },
   {
@@ -329,7 +334,14 @@ export const LAYER_ORDERS: readonly LayerOrder[] = [
   {
     rule: "ledger-order",
     below: "agent/core/ledger/",
-    layers: [["state"], ["transactions", "settlement"], ["blocks"], ["chain"], ["reports"], ["proofs"]],
+    layers: [
+      ["state"],
+      ["transactions", "settlement"],
+      ["blocks"],
+      ["chain"],
+      ["reports"],
+      ["final", "proofs"],
+    ],
   },
   {
     rule: "services-order",

@@ -4,10 +4,8 @@
  */
 
 import { totalOf } from "../../../base/totalOf.ts";
-import { least } from "../../../core/integers.ts";
-import type { Correction } from "../../../core/ledger/settlement/correction.ts";
+import { type Correction, deliveredPart } from "../../../core/ledger/settlement/correction.ts";
 import type { SettledInterval } from "../../../core/ledger/settlement/settledInterval.ts";
-import { costOf, worthOf } from "../../../core/market/settle.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import { MAIN_METERING_POINT } from "../../../core/membership/meteringPoints.ts";
 import { laterInterval } from "../../../core/metering/interval.ts";
@@ -117,14 +115,11 @@ export function sumOf(sums: readonly Sum[]): Sum {
 }
 
 /**
- * Returns the part of late energy that the member delivered. The rest of the entry is a purchase. Energy that the
- * ledger has netted, because it was used at home, belongs to neither.
+ * Returns the part of late energy that the member delivered, whose energy counts as negative.
  */
-export function soldPartOf({ generated, consumed, prices, amount, basis }: Correction): Sum {
-  const isNetted = amount !== worthOf(generated, prices.generated) - costOf(consumed, prices.consumed);
-  const met = basis?.met ?? (isNetted ? least(generated, consumed) : 0n);
-  const sold = generated - met;
-  return { wh: -sold, amount: sold !== 0n && consumed === met ? amount : worthOf(sold, prices.generated) };
+export function soldPartOf(correction: Correction): Sum {
+  const { soldWh, soldAmount } = deliveredPart(correction);
+  return { wh: -soldWh, amount: soldAmount };
 }
 
 function increase(sum: Sum, wh: bigint, amount: bigint): void {

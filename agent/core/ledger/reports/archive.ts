@@ -3,18 +3,21 @@
  * between two certified states. The headers are linked by their hashes up to the closing certificate, and the
  * two balances show that no line is missing.
  *
- *     [format, keys, opening or null for the genesis, inclusion proofs, closing]
+ *     [format, keys, opening or null for the genesis, inclusion proofs, closing, differences]
+ *
+ * Only format 2 has the last field. It lists the household's differences of the final settlement by height. They
+ * are not in the blocks, so nothing proves them.
  *
  * @source docs/concepts/data-retention.md, "Statement archives"
  */
 import type { Cbor } from "../../codec.ts";
-import { bytes, count, decode, encode, list, nullable, oneOf, tuple } from "../../codec.ts";
+import { bytes, count, decode, encode, extensibleTuple, list, nullable, oneOf, tuple } from "../../codec.ts";
 import { balanceOf } from "../../market/accounts.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { memberDecoder, memberIdBytes } from "../../membership/address.ts";
 import { MAX_REMOVED } from "../../membership/rosterDelta.ts";
-import type { MicroCoins } from "../../units.ts";
-import { microCoins } from "../../units.ts";
+import type { Height, MicroCoins } from "../../units.ts";
+import { height, microCoins } from "../../units.ts";
 import type { Verdict } from "../../verdict.ts";
 import { accept, ignore, reject } from "../../verdict.ts";
 import { blockHash } from "../blocks/block.ts";
@@ -26,6 +29,8 @@ import type { LedgerContext } from "../state/context.ts";
 import { genesisState } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
 import { MAX_STATE_BYTES } from "../state/state.ts";
+import type { BlockDifferences, FinalBlock } from "./difference.ts";
+import { cborDifferences, differencesDecoder, MAX_DIFFERENCES_BYTES } from "./differenceCodec.ts";
 import type { InclusionProof } from "./inclusionProof.ts";
 import { isInclusionProofValid, MAX_INCLUSION_PROOF_BYTES, readInclusionProof } from "./inclusionProof.ts";
 import { changeOf, statementLines } from "./statementLine.ts";
@@ -39,13 +44,14 @@ export type Archive = {
   readonly opening: CertifiedState | null;
   readonly inclusionProofs: readonly Uint8Array[];
   readonly closing: CertifiedState;
+  readonly differences?: ReadonlyMap<Height, BlockDifferences>;
 };
 
 /** An archive whose opening and closing states are verified, and whose headers link one to the other. */
 export type OpenedArchive = {
   readonly keys: ReadonlySet<MemberId>;
   readonly opening: LedgerState;
-  readonly inclusionProofs: readonly InclusionProof[];
+  readonly inclusionProofs: readonly (InclusionProof & { readonly block: FinalBlock })[];
   readonly closing: LedgerState;
   /** The certificate of the last block. */
   readonly certificate: Uint8Array;
@@ -55,22 +61,25 @@ export type OpenedArchive = {
 export type ArchiveRefusal = CertifiedStateRefusal | "VOLUME_NEWER" | "VOLUME_UNPROVEN" | "VOLUME_UNBALANCED";
 
 /**
- * An archive is closed early once its inclusion proofs reach this size. A typical household needs a fifth of
+ * An archive is closed early once its inclusion proofs and differences reach this size. A typical household needs a fifth of
  * it between two snapshots.
  */
 export const FULL_ARCHIVE_BYTES = 2_097_152;
 /** The maximum size of an encoded archive. */
-export const MAX_ARCHIVE_BYTES = FULL_ARCHIVE_BYTES + 2 * (MAX_INCLUSION_PROOF_BYTES + MAX_STATE_BYTES);
-const FORMAT = 1;
+export const MAX_ARCHIVE_BYTES =
+  FULL_ARCHIVE_BYTES + MAX_DIFFERENCES_BYTES + 2 * (MAX_INCLUSION_PROOF_BYTES + MAX_STATE_BYTES);
+const FORMATS = { plain: 1, withDifferences: 2 } as const;
 
 /** Encodes an archive. */
-export function encodeArchive({ keys, opening, inclusionProofs, closing }: Archive): Uint8Array {
+export function encodeArchive({ keys, opening, inclusionProofs, closing, differences }: Archive): Uint8Array {
+  const byHeight = [...(differences ?? [])].map(([at, final]) => [at, cborDifferences(final)]);
   return encode([
-    FORMAT,
+    byHeight.length === 0 ? FORMATS.plain : FORMATS.withDifferences,
     [...keys].sort().map(memberIdBytes),
     opening && cborEnd(opening),
     inclusionProofs,
     cborEnd(closing),
+    ...(byHeight.length === 0 ? [] : [byHeight]),
   ]);
 }
 
@@ -95,7 +104,7 @@ export function openArchive(
   const closing = prove(archive.closing);
   if (opening.kind !== "accept") return opening;
   if (closing.kind !== "accept") return closing;
-  const inclusionProofs: InclusionProof[] = [];
+  const inclusionProofs: OpenedArchive["inclusionProofs"][number][] = [];
   let { head } = opening.value;
   for (const inclusionProof of archive.inclusionProofs) {
     const read = readInclusionProof(inclusionProof);
@@ -103,7 +112,8 @@ export function openArchive(
     const { header } = read.value.block;
     if (header.parentHash !== head) return reject("BLOCK_WRONG_PARENT", `height ${header.height}`);
     head = blockHash(header);
-    inclusionProofs.push(read.value);
+    const final = archive.differences?.get(header.height);
+    inclusionProofs.push(final ? { ...read.value, block: { ...read.value.block, final } } : read.value);
   }
   if (head !== closing.value.head) return reject("BLOCK_WRONG_HASH", head);
   const { certificate } = archive.closing;
@@ -156,13 +166,26 @@ function cborEnd(end: CertifiedState): Cbor {
 
 /** Returns null if the archive has a newer format. */
 function archiveDecoder(value: unknown): Archive | null {
-  if (Array.isArray(value) && count()(value[0]) > FORMAT) return null;
-  const [, keys, opening, inclusionProofs, closing] = tuple(
-    oneOf([FORMAT]),
+  if (Array.isArray(value) && count()(value[0]) > FORMATS.withDifferences) return null;
+  const [, keys, opening, inclusionProofs, closing, differences] = extensibleTuple(
+    5,
+    oneOf(Object.values(FORMATS)),
     list(memberDecoder, MAX_REMOVED),
     nullable(certifiedStateDecoder),
     list(bytes(0, MAX_INCLUSION_PROOF_BYTES), SNAPSHOT_EVERY),
     certifiedStateDecoder,
+    nullable(list(heightWithDifferences, SNAPSHOT_EVERY)),
   )(value);
-  return { keys: new Set(keys), opening, inclusionProofs, closing };
+  return {
+    keys: new Set(keys),
+    opening,
+    inclusionProofs,
+    closing,
+    ...(differences && { differences: new Map(differences) }),
+  };
+}
+
+function heightWithDifferences(value: unknown): readonly [Height, BlockDifferences] {
+  const [at, final] = tuple(count(), (unread: unknown) => unread)(value);
+  return [height(at), differencesDecoder(height(at))(final)];
 }

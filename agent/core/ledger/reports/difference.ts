@@ -5,9 +5,10 @@
  * @source docs/reference/protocol/final-settlement.md, "Differences"
  */
 import { isNamedAccount, type Posting } from "../../market/accounts.ts";
+import type { MemberEnergy } from "../../market/position.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { Fuel } from "../../membership/enrolment.ts";
-import { type IntervalIndex, microCoins } from "../../units.ts";
+import { type IntervalIndex, type MicroCoins, microCoins, type Wh } from "../../units.ts";
 import type { Block } from "../blocks/block.ts";
 import { changeOf, type StatementLine, statementLines } from "./statementLine.ts";
 
@@ -34,7 +35,19 @@ export const DIFFERENCE_CAUSES = [
 export type DifferenceCause = (typeof DIFFERENCE_CAUSES)[number];
 
 /** One change to a household's account. `interval` is when the energy flowed, and `booked` lies in the block. */
-export type Difference = StatementLine & { readonly member: MemberId; readonly cause: DifferenceCause };
+export type Difference = StatementLine & {
+  readonly member: MemberId;
+  readonly cause: DifferenceCause;
+  /** Set on a correction: the part of `given` that the home did not use itself, and the part of `amount` for it. */
+  readonly soldWh?: Wh;
+  readonly soldAmount?: MicroCoins;
+};
+
+/** Late energy that the final settlement has assigned to an interval, including what the home used itself. */
+export type PlacedEnergy = MemberEnergy & {
+  readonly interval: IntervalIndex;
+  readonly booked: IntervalIndex;
+};
 
 /** A member's late energy in the intervals `[from, to]`. */
 export type LateSpan = {
@@ -46,6 +59,8 @@ export type LateSpan = {
 /** What the final settlement adds to one block. */
 export type BlockDifferences = {
   readonly differences: readonly Difference[];
+  /** The rest of the late energy stays in lines of the kind `correction`. */
+  readonly positions: readonly PlacedEnergy[];
   /** Late energy that keeps the ledger's correction here, because this gateway lacks the blocks of its time. */
   readonly unchecked: readonly LateSpan[];
 };
@@ -62,6 +77,12 @@ export function finalLines(
   const lines = statementLines(block, keys, supplierFuel);
   if (block.final === undefined) return lines;
   return [...lines, ...block.final.differences.filter(({ member }) => keys.has(member))];
+}
+
+/** Returns the part of a block's differences that a household keeps after the block is pruned. */
+export function ownDifferences(final: BlockDifferences, keys: ReadonlySet<MemberId>): BlockDifferences {
+  const isOwn = ({ member }: { readonly member: MemberId }) => keys.has(member);
+  return { ...final, differences: final.differences.filter(isOwn), positions: final.positions.filter(isOwn) };
 }
 
 /**

@@ -21,7 +21,9 @@ import {
   tuple,
   withOptionalFields,
 } from "../../codec.ts";
+import { least } from "../../integers.ts";
 import type { NamedAccount, Posting } from "../../market/accounts.ts";
+import { costOf, worthOf } from "../../market/settle.ts";
 import type { LatePrices } from "../../market/settleLate.ts";
 import { type MemberId, memberDecoder, memberIdBytes } from "../../membership/address.ts";
 import { amountsProtocolVersion, SINCE } from "../../membership/contracts.ts";
@@ -121,6 +123,23 @@ export function tradedEnergy(
   return {
     generated: wh(generated - (adjustment?.generated ?? 0n) - (apart?.generated ?? 0n)),
     consumed: wh(consumed - (apart?.consumed ?? 0n)),
+  };
+}
+
+/**
+ * Returns the part of late energy that the member delivered. The rest of the entry is a purchase. Energy that the
+ * ledger has netted, because it was used at home, belongs to neither.
+ */
+export function deliveredPart({ generated, consumed, prices, amount, basis }: Correction): {
+  readonly soldWh: Wh;
+  readonly soldAmount: MicroCoins;
+} {
+  const isNetted = amount !== worthOf(generated, prices.generated) - costOf(consumed, prices.consumed);
+  const met = basis?.met ?? (isNetted ? least(generated, consumed) : 0n);
+  const soldWh = wh(generated - met);
+  return {
+    soldWh,
+    soldAmount: soldWh !== 0n && consumed === met ? amount : worthOf(soldWh, prices.generated),
   };
 }
 

@@ -5,17 +5,18 @@
 import { applyPostings, balanceOf, type Money } from "../../market/accounts.ts";
 import { type BalanceInput, type IntervalOutcome, isAllCharged } from "../../market/balance.ts";
 import { openBids } from "../../market/bid.ts";
+import type { StandingOrder } from "../../market/curtail.ts";
 import { mayBuy, stillDeployed } from "../../market/policy.ts";
 import { withoutExpiredSeries } from "../../market/priceSeries.ts";
 import { postingsOf, type Settlement, settle } from "../../market/settle.ts";
+import type { TradeInput } from "../../market/tradeInterval.ts";
 import type { MemberId } from "../../membership/address.ts";
 import type { Policy } from "../../membership/policy.ts";
-import type { SupplierPayer } from "../../membership/tariff.ts";
 import { closeInterval, NOTHING_CLOSED, oldestOpen } from "../../metering/coverage.ts";
 import { laterInterval } from "../../metering/interval.ts";
 import type { SignedReading } from "../../metering/reading.ts";
 import { isCatchUp, type ReadingRefusal } from "../../metering/validate.ts";
-import { type IntervalIndex, wh } from "../../units.ts";
+import { type IntervalIndex, type MicroCoins, wh } from "../../units.ts";
 import { accept, reject, type Verdict } from "../../verdict.ts";
 import type { LedgerContext } from "../state/context.ts";
 import { energySum, type MemberState, NEW_MEMBER, type Totals } from "../state/memberState.ts";
@@ -53,6 +54,20 @@ const NO_ENERGY: Readonly<MemberOutcome> = {
 
 /** A settled interval and the state after it. */
 export type SettledStep = { readonly settled: SettledInterval; readonly state: LedgerState };
+
+/** What the market takes from an interval's readings, and the members that have reached their credit limit. */
+export type MarketEnergy = Pick<BalanceInput, "positions" | "missing"> & {
+  readonly sources: TradeInput["sources"];
+  readonly ineligible: readonly MemberId[];
+  readonly readings: readonly SignedReading[];
+};
+
+/** A traded interval with the orders that bound it. `settlement` is null if no money moves. */
+export type PricedInterval = {
+  readonly traded: MarketInterval;
+  readonly standingOrders: readonly StandingOrder[];
+  readonly settlement: Settlement | null;
+};
 
 /** The error codes with which an interval's readings can be refused. */
 export type IntervalRefusal = ReadingRefusal | "READING_ORDER" | "READING_OTHER_INTERVAL";
@@ -107,28 +122,18 @@ export function settleInterval(
   const byMember = new Map(readings.map((signed) => [signed.reading.member, signed]));
   const stated = withMeterDifference(context, state, statedEnergy(context, state, byMember));
   const { positions, sources, missing, adjustments, pieces, unseen, main } = stated;
-  const standingOrders = ordersBinding(context, state, interval);
 
   // A metering point keeps no money, so it has no credit limit.
   const households = positions.filter(({ member }) => !context.roster.byId.get(member)?.point);
-  const ineligible = ineligibleOf(households, policy, state, found);
-  const input: BalanceInput = {
-    interval,
-    positions,
-    missing,
-    tieOrder: context.tieOrder,
-    mode: context.genesis.mode,
-    standingOrders,
-    ineligible: new Set(ineligible),
-    feedInLimit: policy?.feedInLimit ?? null,
-    physicalFlows: isInForce("physicalFlows", context.genesis, state),
-  };
-
-  // The market decides the energy alone, and the money follows from its outcome.
-  const traded = marketOf(context, state, { input, policy, bids: state.bids, sources }, readings);
+  const ineligible = ineligibleOf(households, policy, state, (member) => balanceOf(found, member));
+  const priced = tradeAndPrice(context, state, policy, { positions, missing, sources, ineligible, readings });
+  const { traded, standingOrders } = priced;
   const { outcome } = traded;
-  const paidBy = supplierPayerUnder(context.genesis, state, policy);
-  const { settlement, money } = moneyAfter(state.money, policy, paidBy, traded, input);
+
+  // No money moves if there is no policy, or if a balance would overflow 64 bits.
+  const posted = priced.settlement && applyPostings(state.money, postingsOf(outcome, priced.settlement));
+  const settlement = posted && priced.settlement;
+  const money = posted ?? state.money;
 
   // The orders that bound this interval are judged before the state takes the new ones.
   const compliance = complianceIn(state, standingOrders, outcome, readings, unseen);
@@ -149,21 +154,48 @@ export function settleInterval(
   return { ...whole, settled: withDisclosure(context, state, whole.settled, policy) };
 }
 
+/** Runs the market for the state's next interval under its policy, and prices the outcome. */
+export function tradeAndPrice(
+  context: LedgerContext,
+  state: LedgerState,
+  policy: Policy | null,
+  { positions, missing, sources, ineligible, readings }: MarketEnergy,
+): PricedInterval {
+  const { genesis, tieOrder } = context;
+  const standingOrders = ordersBinding(context, state, state.nextInterval);
+  const input: BalanceInput = {
+    interval: state.nextInterval,
+    positions,
+    missing,
+    tieOrder,
+    mode: genesis.mode,
+    standingOrders,
+    ineligible: new Set(ineligible),
+    feedInLimit: policy?.feedInLimit ?? null,
+    physicalFlows: isInForce("physicalFlows", genesis, state),
+  };
+
+  // The market decides the energy alone, and the money follows from its outcome.
+  const traded = marketOf(context, state, { input, policy, bids: state.bids, sources }, readings);
+  const tariff = traded.record?.tariff ?? null;
+  const paidBy = supplierPayerUnder(genesis, state, policy);
+  const terms = { ineligible, tariff, isAllCharged: isAllCharged(input), paidBy };
+  return { traded, standingOrders, settlement: policy && settle({ ...traded, ...terms, policy }) };
+}
+
 /**
  * Returns the members that have a deficit and have reached their credit limit. A critical member may buy
  * however much it owes.
  */
-function ineligibleOf(
+export function ineligibleOf(
   positions: BalanceInput["positions"],
   policy: Policy | null,
   state: LedgerState,
-  found: Money,
+  balanceFor: (member: MemberId) => MicroCoins,
 ): readonly MemberId[] {
   const { critical } = sharingIn(policy, state);
   return positions.flatMap(({ member, position }) =>
-    position < 0n && !critical.has(member) && !mayBuy(policy, member, balanceOf(found, member))
-      ? [member]
-      : [],
+    position < 0n && !critical.has(member) && !mayBuy(policy, member, balanceFor(member)) ? [member] : [],
   );
 }
 
@@ -219,24 +251,6 @@ function advanceToNextInterval(
     bids: openBids(state.bids, nextInterval, (member) => roster.byId.has(member)),
     orders: ordersAfter(state, outcome),
   };
-}
-
-/**
- * Prices the interval and posts the result. No money moves if there is no policy, or if a balance would
- * overflow 64 bits.
- */
-function moneyAfter(
-  before: Money,
-  policy: Policy | null,
-  paidBy: SupplierPayer | null,
-  traded: MarketInterval,
-  input: BalanceInput,
-): { readonly settlement: Settlement | null; readonly money: Money } {
-  const tariff = traded.record?.tariff ?? null;
-  const terms = { ineligible: [...input.ineligible], tariff, isAllCharged: isAllCharged(input), paidBy };
-  const settlement = policy === null ? null : settle({ ...traded, ...terms, policy });
-  const money = settlement === null ? null : applyPostings(before, postingsOf(traded.outcome, settlement));
-  return money === null ? { settlement: null, money: before } : { settlement, money };
 }
 
 function membersAfter(
