@@ -11,6 +11,7 @@ import { QUARTER_MS } from "../support/base/quarterMs.ts";
 import { until } from "../support/base/until.ts";
 import { type GuideShell, outputWith, type Started, withSteppedShell } from "../support/guides/guideShell.ts";
 import { untilConnected } from "../support/processes/nextBlock.ts";
+import { lowerProtocolVersion } from "../support/streets/olderGenesis.ts";
 
 const test = suite("accepted changes");
 
@@ -18,13 +19,19 @@ const PRICES = "--currency EUR --time-zone Europe/Vienna --supplier-sells 0.32 -
 const ADMIN = "--admin-keys admin --data h1";
 const addressOf = (home: number) => `/ip4/127.0.0.1/tcp/${4100 + home}`;
 
-async function createStreet(shell: GuideShell, homes: number, founders: number, options = "") {
+async function createStreet(shell: GuideShell, homes: number, founders: number, protocolVersion?: number) {
   for (let home = 1; home <= homes; home += 1)
     await shell.run(`edso init --name h${home} --street lab --data h${home} --no-open-port --line $PWD/no-tty \\
       --meter consumption:eastron-sdm630:1:9000000${home} --listen ${addressOf(home)} --address ${addressOf(home)}`);
   await shell.run(`edso admin genesis h[1-${founders}]/enrolment.cbor --out genesis.cbor --admin-keys admin --street lab \\
-      --mode grid-tied ${PRICES} --supplier-paid-by homes ${options}
-    for home in h[1-${founders}]; do cp genesis.cbor $home; done`);
+      --mode grid-tied ${PRICES} --supplier-paid-by homes`);
+  if (protocolVersion !== undefined)
+    await lowerProtocolVersion(
+      `${shell.directory}/genesis.cbor`,
+      `${shell.directory}/admin`,
+      protocolVersion,
+    );
+  await shell.run(`for home in h[1-${founders}]; do cp genesis.cbor $home; done`);
 }
 
 function start(shell: GuideShell, name: string): Promise<Started> {
@@ -82,7 +89,7 @@ test("a payment and prices survive a restart and a power cut, and expired prices
 
 test("a payment before two invited homes join and a price change after them all survive a power cut", () =>
   withSteppedShell(async (shell) => {
-    await createStreet(shell, 4, 2, "--protocol-version 5");
+    await createStreet(shell, 4, 2, 5);
     const first = await start(shell, "h1");
     await shell.run(`edso admin payment --account h1 --paid-in 5 --reason rent --yes ${ADMIN}
       for home in h3 h4; do

@@ -2,7 +2,6 @@
 import type { Argument, Command, Option } from "commander";
 import { createProgram, run } from "../../agent/cli/program.ts";
 import type { CliDependencies } from "../../agent/cli/shared/dependencies.ts";
-import { NEWEST_PROTOCOL_VERSION } from "../../agent/core/membership/contracts.ts";
 import { listValue, type Phrase, type Surface } from "./surface.ts";
 
 /** Command lines that print help or the version. The tree does not list them. */
@@ -57,18 +56,10 @@ function argumentPhrases(argument: Argument, position: number, name: string): re
 
 function flagPhrases(option: Option, flag: string, name: string): readonly Phrase[] {
   const subject = `${flag} of ${name}`;
-  // The promise is that a new street gets the newest protocol version, whichever number that has.
-  const isNewest =
-    spellingsOf(option).includes("--protocol-version") &&
-    String(option.defaultValue) === String(NEWEST_PROTOCOL_VERSION);
   return [
     [`flag ${subject}`, whatFollows(option)],
     ...(option.mandatory ? [] : [[`leaving out ${subject}`, ""] as const]),
-    ...valuePhrases(
-      subject,
-      isNewest ? "the newest protocol version" : option.defaultValue,
-      option.argChoices,
-    ),
+    ...valuePhrases(subject, option.defaultValue, option.argChoices),
   ];
 }
 

@@ -9,7 +9,7 @@ import { fromHex } from "../../core/bytes.ts";
 import { constitutionText } from "../../core/ledger/reports/transactionText.ts";
 import { gridAdminIdOf } from "../../core/membership/address.ts";
 import { enrolmentWithPlainNames, resolveAliases } from "../../core/membership/aliases.ts";
-import { contractsOf, NEWEST_PROTOCOL_VERSION, SINCE } from "../../core/membership/contracts.ts";
+import { CONTRACTS } from "../../core/membership/contracts.ts";
 import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { enrolledMember } from "../../core/membership/enrolment.ts";
 import {
@@ -65,7 +65,6 @@ type GenesisFlags = RecordTermsFlags &
     readonly termMax: string;
     readonly firstInterval: string;
     readonly timeLapse: string;
-    readonly protocolVersion: string;
     readonly plainNames?: boolean;
     readonly regulator?: string;
     readonly policy?: readonly string[];
@@ -92,11 +91,6 @@ export function genesisCommand(dependencies: CliDependencies): Command {
       "metered seconds per real second; above 1 only for simulated meters",
       "1",
     )
-    .option(
-      "--protocol-version <version>",
-      "protocol version; use 1 if a gateway runs the first release",
-      `${NEWEST_PROTOCOL_VERSION}`,
-    )
     .option("--plain-names", "store names, serial numbers and areas on the ledger without aliases")
     .option("--regulator <hex>", "the Regulator's public key (default: the GridAdmin's key)")
     .option("--policy <file>", "a policy signed by the Regulator; repeat for each, oldest first", collect);
@@ -119,15 +113,9 @@ async function signGenesis(
 ): Promise<void> {
   const timing = timingOf(flags, dependencies.nowMs());
   const terms = { ...timing, ...councilInGenesis(flags, timing.intervalMs), ...recordsInGenesis(flags) };
-  const protocolVersion = wholeNumber(
-    "--protocol-version",
-    flags.protocolVersion,
-    1,
-    NEWEST_PROTOCOL_VERSION,
-  );
-  refuseUnusablePrices(flags, protocolVersion);
+  refuseUnusablePrices(flags);
   if (existsSync(flags.out)) throw new AppError("CLI_FILE_EXISTS", { path: flags.out });
-  const members = await readEnrolmentFiles(paths, flags.street, dependencies.verify, protocolVersion);
+  const members = await readEnrolmentFiles(paths, flags.street, dependencies.verify);
   const policies = await Promise.all(
     (flags.policy ?? []).map((path) => readSignedPolicy(path, terms, dependencies.nowMs())),
   );
@@ -136,7 +124,6 @@ async function signGenesis(
     microgridId: flags.street,
     mode: flags.mode,
     isSite: false,
-    protocolVersion,
   };
   const first = await firstTariff(flags, street, dependencies);
   const admin = await adminIdentity(flags.adminKeys, dependencies);
@@ -148,7 +135,7 @@ async function signGenesis(
     seed: Uint8Array.from(randomBytes(SEED_BYTES)),
     mode: flags.mode,
     members,
-    contracts: contractsOf(protocolVersion),
+    contracts: CONTRACTS,
     policies: first === null ? policies : await signedBy(admin, [first.policy]),
   };
   const genesis = await newGenesis(body, admin, flags.plainNames ? null : randomBytes(DIRECTORY_KEY_BYTES));
@@ -159,7 +146,7 @@ async function signGenesis(
 }
 
 /** Refuses price options that cannot go into this genesis. */
-function refuseUnusablePrices(flags: GenesisFlags, protocolVersion: number): void {
+function refuseUnusablePrices(flags: GenesisFlags): void {
   if (!hasPriceOptions(flags)) return;
   if (flags.policy !== undefined)
     throw usageError("--policy and the price options both set prices", "use only one of the two");
@@ -167,11 +154,6 @@ function refuseUnusablePrices(flags: GenesisFlags, protocolVersion: number): voi
     throw usageError(
       "with --regulator, only the Regulator can sign prices",
       "ask the Regulator to run `edso policy sign FILE --out PREFIX`, and add the result with --policy",
-    );
-  if (protocolVersion < SINCE.tariffs)
-    throw usageError(
-      `the price options need protocol version ${SINCE.tariffs}`,
-      "leave out --protocol-version, or give the prices with --policy",
     );
 }
 

@@ -3,11 +3,10 @@
 import { usageError } from "../../app/failures/appError.ts";
 import { newTariffStreet, type TariffPlan } from "../../app/prices/planTariff.ts";
 import { signPolicy } from "../../app/prices/signPolicy.ts";
-import { hasCommunities } from "../../config/policy/sharingTerms.ts";
 import type { TariffRequest, TariffStreet } from "../../config/policy/tariffRequest.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import type { Policy, SignedPolicy } from "../../core/membership/policy.ts";
-import { impliedPayer, SHARING_CHOICES, type SharingChoice } from "../../core/membership/sharing.ts";
+import { SHARING_CHOICES, type SharingChoice } from "../../core/membership/sharing.ts";
 import { SUPPLIER_PAYERS } from "../../core/membership/tariff.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
@@ -18,7 +17,7 @@ import { wrapped } from "../shared/terminal/text.ts";
 
 /** What is known about a street before its genesis is signed. */
 export type NewStreet = Pick<GenesisBody, "microgridId" | "intervalMs" | "mode" | "firstInterval"> &
-  Pick<TariffStreet, "isSite" | "protocolVersion">;
+  Pick<TariffStreet, "isSite">;
 
 /** The first policy of a street, with its request and the lines that describe it. */
 export type FirstTariff = TariffPlan & { readonly request: TariffRequest; readonly shown: readonly string[] };
@@ -45,14 +44,13 @@ export async function firstTariff(
   dependencies: Pick<BaseDependencies, "env" | "terminal">,
 ): Promise<FirstTariff | null> {
   if (!hasPriceOptions(flags)) return null;
-  const { protocolVersion } = created;
-  const street = { ...newTariffStreet(created, created.isSite), ...(protocolVersion && { protocolVersion }) };
+  const street = newTariffStreet(created, created.isSite);
   const typed = requestOf(flags);
   const isOpen = street.mode === "grid-tied" && !street.isSite && !flags.supplierPaidBy && !flags.sharing;
   const asks = isOpen && dependencies.terminal.isAttended === true;
   // Wrong prices are refused before the question, on whose answer the network charge depends.
   if (asks) plannedTariff({ ...typed, networkCharge: undefined }, street, dependencies);
-  const request = asks ? { ...typed, ...(await askSharing(street, dependencies.terminal)) } : typed;
+  const request = asks ? { ...typed, ...(await askSharing(dependencies.terminal)) } : typed;
   const plan = plannedTariff(request, street, dependencies);
   return { ...plan, request, shown: planLines(plan, street) };
 }
@@ -62,8 +60,8 @@ export function signedBy(regulator: Identity, policies: readonly Policy[]): Prom
   return Promise.all(policies.map((policy) => signPolicy(regulator, policy)));
 }
 
-/** Also accepts the values of `--supplier-paid-by`. An older protocol version records only who pays. */
-async function askSharing(street: TariffStreet, terminal: Terminal): Promise<TariffRequest> {
+/** Also accepts the values of `--supplier-paid-by`. */
+async function askSharing(terminal: Terminal): Promise<TariffRequest> {
   const choices = SHARING_CHOICES.map((choice) => `  ${choice.padEnd(13)} ${SHARING_TEXTS[choice]}\n`);
   terminal.error(wrapped(choices.join(""), terminal.columns));
   const { text } = await terminal.ask(
@@ -72,8 +70,7 @@ async function askSharing(street: TariffStreet, terminal: Terminal): Promise<Tar
   );
   const answer = text.trim().toLowerCase().replace(/^the /, "") || "unregistered";
   const sharing = SHARING_CHOICES.find((one) => one.startsWith(answer));
-  if (sharing !== undefined)
-    return hasCommunities(street) ? { sharing } : { supplierPaidBy: impliedPayer(sharing) };
+  if (sharing !== undefined) return { sharing };
   const supplierPaidBy = SUPPLIER_PAYERS.find((one) => one.startsWith(answer));
   if (supplierPaidBy !== undefined) return { supplierPaidBy };
   throw usageError(

@@ -5,6 +5,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { type GuideShell, withSteppedShell } from "../../support/guides/guideShell.ts";
+import { lowerProtocolVersion } from "../../support/streets/olderGenesis.ts";
 
 const PASSPHRASE = "kettle orbit velvet sandal\n";
 const CONFIRMED = `${PASSPHRASE}y\n`;
@@ -109,11 +110,12 @@ test("a street upgrades its protocol version and replaces both keys", () =>
     await prepareGateway(shell);
     await shell.run(
       `edso admin genesis gateway/enrolment.cbor --out genesis.cbor --admin-keys grid-admin --street oak-road \
-        --mode grid-tied --protocol-version 4
-      cp genesis.cbor gateway/
+        --mode grid-tied
       edso admin seal grid-admin --out gateway/admin.key`,
       PASSPHRASE,
     );
+    await lowerProtocolVersion(`${shell.directory}/genesis.cbor`, `${shell.directory}/grid-admin`, 4);
+    await shell.run("cp genesis.cbor gateway/");
     await startGateway(shell);
     await shell.follow("docs/guides/maintenance.md#upgrade-the-protocol-version", {
       adapt: onGateway,

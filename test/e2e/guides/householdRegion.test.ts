@@ -3,13 +3,15 @@ import * as assert from "uvu/assert";
 import { edsoArguments } from "../../support/commands/commandLines.ts";
 import { guideSteps, guideText } from "../../support/guides/guideSteps.ts";
 import { withSteppedStreet } from "../../support/processes/steppedStreet.ts";
+import { lowerProtocolVersion } from "../../support/streets/olderGenesis.ts";
 
 const PAGE = "docs/guides/my-data.md#see-what-your-street-uploads";
 
 test("a household gives and withdraws its consent, as the guide says", () =>
   withSteppedStreet(async (street) => {
     await street.enrol("oak-1");
-    await street.found(["oak-1"], "--protocol-version 5");
+    await street.found(["oak-1"]);
+    await lowerProtocolVersion(street.path("genesis.cbor"), street.path("admin"), 5);
     await street.start("oak-1");
     await street.nextBlock();
     await street.nextBlock();

@@ -10,6 +10,7 @@ import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulat
 import { eventually } from "../../support/base/until.ts";
 import { type LineOverTcp, startLineOverTcp } from "../../support/devices/lineOverTcp.ts";
 import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { lowerProtocolVersion } from "../../support/streets/olderGenesis.ts";
 import { addressOf, FILES, type Network, OAK_HOMES, RIG_ADDRESS } from "../regionSystemd/network.ts";
 import type { Container } from "./container.ts";
 
@@ -43,8 +44,9 @@ export class SevenHomes {
     for (const name of OAK_HOMES)
       copyFileSync(this.home(name).path("root/enrolment.cbor"), founder.path(`srv/${name}.cbor`));
     await founder.sh(
-      `cd /srv && edso admin genesis oak-?.cbor --out genesis.cbor --admin-keys admin ${TERMS} --protocol-version ${OLD_VERSION}`,
+      `cd /srv && edso admin genesis oak-?.cbor --out genesis.cbor --admin-keys admin ${TERMS}`,
     );
+    await lowerProtocolVersion(founder.path("srv/genesis.cbor"), founder.path("srv/admin"), OLD_VERSION);
     const start = async (name: string) => {
       copyFileSync(founder.path("srv/genesis.cbor"), this.home(name).path("root/genesis.cbor"));
       await this.home(name).sh(
@@ -104,7 +106,7 @@ export class SevenHomes {
     const home = this.home(name);
     await home.sh(`mkdir ${DATA} && mount -t tmpfs -o size=400M,mode=700 none ${DATA}
       dpkg --unpack /root/${FILES.gateway}`);
-    if (name === "oak-6") lowerProtocolVersion(home);
+    if (name === "oak-6") lowerNewestVersion(home);
     const address = `/ip4/${addressOf(name)}/tcp/4001`;
     const meter = `--line ${await this.#startMeter(name, serial)} --meter consumption:eastron-sdm630:1:${serial}`;
     await home.sh(`dpkg --configure edso && chown edso: ${DATA}
@@ -130,7 +132,7 @@ export class SevenHomes {
   }
 }
 
-function lowerProtocolVersion(home: Container): void {
+function lowerNewestVersion(home: Container): void {
   const path = home.path("usr/lib/edso/edso.js.parts");
   const parts = readFileSync(path, "latin1").split(`NEWEST_PROTOCOL_VERSION=${NEWEST_PROTOCOL_VERSION}`);
   assert.is(parts.length, 2, "the newest protocol version must be defined once");

@@ -103,7 +103,7 @@ export class CommandStreet {
   }
 
   /** Signs a tariff policy and the genesis of these homes, with the keys in `~/admin`. */
-  async found(names: readonly string[], ...options: readonly string[]): Promise<void> {
+  async found(names: readonly string[]): Promise<void> {
     const day = (ahead: number) => new Date(Date.now() + ahead * 86_400_000).toISOString().slice(0, 10);
     const tariff = [{ from: "00:00", trade: 0.18, supplierSells: 0.3, supplierBuys: 0.08 }];
     const span = { intervalSeconds: this.intervalS, timeZone: "UTC", from: day(-1), to: day(20) };
@@ -127,7 +127,6 @@ export class CommandStreet {
       [
         "admin genesis --out ~/genesis.cbor --admin-keys ~/admin --street street --policy ~/policy-1.cbor",
         terms,
-        ...options,
         ...files,
       ].join(" "),
     );

@@ -30,9 +30,9 @@ export class SteppedStreet extends CommandStreet {
     return this.clock.lastBoundaryMs();
   }
 
-  override async found(names: readonly string[], ...options: readonly string[]): Promise<void> {
+  override async found(names: readonly string[]): Promise<void> {
     for (const name of names) await waitLongerForMeters(this.path(name));
-    await super.found(names, ...options);
+    await super.found(names);
   }
 
   /** Ends the current interval, and returns the height at which all running gateways have settled it. */

@@ -5,7 +5,6 @@
 import { DIAL_FORM } from "../../../config/settings/multiaddress.ts";
 import { readSignedFile } from "../../../config/stored/signedFile.ts";
 import { decode } from "../../../core/codec.ts";
-import { SINCE } from "../../../core/membership/contracts.ts";
 import {
   type Enrolment,
   enrolment,
@@ -71,7 +70,6 @@ export async function readEnrolmentFiles(
   paths: readonly string[],
   microgridId: string,
   verify: Verify,
-  protocolVersion: number,
 ): Promise<readonly Enrolment[]> {
   if (paths.length > MAX_MEMBERS)
     throw new FileError("GENESIS_REFUSED", {
@@ -82,9 +80,7 @@ export async function readEnrolmentFiles(
   const refused: FileError["detail"][] = [];
   for (const path of paths) {
     try {
-      members.push(
-        await readEnrolmentFile(path, microgridId, verify, protocolVersion >= SINCE.meterArrangements),
-      );
+      members.push(await readEnrolmentFile(path, microgridId, verify, true));
     } catch (error) {
       if (!(error instanceof FileError) || error.code !== "ENROLMENT_REFUSED") throw error;
       refused.push(error.detail);

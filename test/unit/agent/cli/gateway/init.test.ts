@@ -351,7 +351,6 @@ admin("signs the prices of its options, asks about sharing, and warns without pr
     assert.match((await create("bare", [])).error, /warning: no prices.*edso tariff set/);
     for (const [options, told] of [
       [["--regulator", toHex(body.regulatorKey)], "only the Regulator can sign prices"],
-      [["--protocol-version", "4"], "need protocol version 5"],
       [["--policy", "policy-1.cbor"], "both set prices"],
       [["--trade", "20"], "TARIFF_REFUSED"],
     ] as const)

@@ -132,27 +132,14 @@ test("a further meter of a device answers to the device's serial number, however
   assert.not.ok(isSerialOfDevice("777#2", "7771"));
 });
 
-test("a new street of protocol version 5 refuses an older enrolment with a battery meter alone", () =>
+test("a new street refuses an older enrolment with a battery meter alone", () =>
   withTemporaryDirectory(async (root) => {
     const meters = [{ serial: "store", role: "generation", fuel: "battery" }] as const;
     const path = join(root, "enrolment.cbor");
     await writeFile(path, encode(cborEnrolment(testEnrolment("dep1", [], { meters }))));
-    const genesis = (rules: string) =>
-      edso([
-        "admin",
-        "genesis",
-        path,
-        "--out",
-        join(root, rules),
-        "--admin-keys",
-        join(root, "keys"),
-        "--street",
-        "test-street",
-        "--protocol-version",
-        rules,
-      ]);
-    assert.match((await genesis("5")).error, "ENROLMENT_BATTERY");
-    assert.is((await genesis("4")).exit, 0);
+    const files = ["--out", join(root, "genesis.cbor"), "--admin-keys", join(root, "keys")];
+    const { error } = await edso(["admin", "genesis", path, ...files, "--street", "test-street"]);
+    assert.match(error, "ENROLMENT_BATTERY");
   }));
 
 test.run();
