@@ -63,7 +63,7 @@ export function regulatorInstructionCommands(dependencies: CliDependencies): rea
           key: publicKeyOption("the key", key, "supplier-key"),
         })),
       ),
-    withSigningOptions(new Command("request-feed-in").alias("call"), "Regulator")
+    withSigningOptions(new Command("request-feed-in"), "Regulator")
       .description("ask the street to feed energy into the grid")
       .argument("<table>", "CSV file with the columns from, to, wh (per interval) and price (per kWh)")
       .option(...TIME_ZONE)
