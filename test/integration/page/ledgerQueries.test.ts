@@ -33,7 +33,7 @@ const RECEIVED = 8;
 const CHANGE = 14;
 
 type World = {
-  open(agent?: Partial<LedgerApi>): LedgerQueries;
+  open(agent?: Partial<LedgerApi>, bills?: readonly object[]): LedgerQueries;
   readonly stored: Omit<LedgerApi, "frames">;
   addUp(): Promise<void>;
   readonly first: number;
@@ -70,6 +70,25 @@ test("each day's sums match the statement, and the daily totals give the same wi
     assert.is(await sumsOf(blind(), edges).catch(codeOf), "PAGE_BOOKS_UNREADABLE");
     await addUp();
     assert.is(JSON.stringify(await sumsOf(blind(), edges)), JSON.stringify(days));
+  }));
+
+test("the balance is the newest bill's plus the lines since, also when their blocks are pruned", () =>
+  withBooks(async ({ open, addUp, first, rows }) => {
+    const billOf = (number: number, hours: number, dueMicroCoins: string, corrects: number | null = null) => {
+      return { number, corrects, figures: { toMs: (first + hours) * 3_600_000, dueMicroCoins } };
+    };
+    const bills = [billOf(1, 100, "1000000"), billOf(2, 200, "5000000"), billOf(3, 200, "25000000", 2)];
+    const since = rows.filter((row) => Number(row[BOOKED]) >= first + 200);
+    const expected = since.reduce((sum, row) => sum + Number(row[CHANGE]), -25_000_000);
+    const balanceOf = async (queries: LedgerQueries) => {
+      for (;;) {
+        const { balance, isComplete } = await queries.balance();
+        if (isComplete) return Number(balance);
+      }
+    };
+    assert.is(await balanceOf(open({}, bills)), expected);
+    await addUp();
+    assert.is(await balanceOf(open({}, bills.toReversed())), expected);
   }));
 
 test("the lines are those of the statement, and each passes the browser's check", () =>
@@ -176,12 +195,12 @@ function withBooks(act: (world: World) => Promise<void>): Promise<void> {
       const source = { ...(await standing()), block, history, files: totals, self: "dep5" };
       await updateTotals({ ...source, nextInterval: first + INTERVALS, pace: async () => {} });
     };
-    const open = (agent = {}) =>
+    const open = (agent = {}, bills = []) =>
       new LedgerQueries({
         agent: { ...history, block, frames, ...agent },
         totals,
         standing,
-        bills: async () => [],
+        bills: async () => bills,
       });
     const [, ...rows] = (await readFile(join(data, "expected.csv"), "latin1")).trim().split(/\r?\n/);
     await act({

@@ -58,11 +58,32 @@ const withReceived = (entries, use, list = {}) =>
       isBill: (bill) => !bill.isInvalid,
     });
     return use({
-      view: (standing, day = "2027-02-16") => ownBillsView(place(standing), Date.parse(day)),
+      view: (standing, day = "2027-02-16", payments = []) =>
+        ownBillsView(place(standing), Date.parse(day), payments),
       listed: (self) => listedBills(place(), self).map(({ number }) => number),
       document: (bill, standing) => ownBillDocument(place(standing), billHash(bill)),
     });
   });
+
+test("the transfer falls by the payments that the treasurer's list does not include yet", () =>
+  withReceived(
+    [[billOf(1, 1_000)]],
+    ({ view }) => {
+      const after = (...payments) => {
+        const { transfer, isBehind } = view(
+          {},
+          undefined,
+          payments.map(([sequence, amount]) => ({ sequence, amount })),
+        );
+        return [transfer?.cents ?? null, isBehind];
+      };
+      assert.equal(after([7, 6_000_000n]), [400, false]);
+      assert.equal(after([7, 6_000_000n], [8, 1_500_000n]), [250, true]);
+      assert.equal(after([8, 9_000_000n]), [null, true]);
+      assert.equal(after([8, -1_000_000n]), [400, true]);
+    },
+    { sequence: 7 },
+  ));
 
 test("a household sees nothing without bills, or if its list was fetched with another key", async () => {
   const bill = billOf(1, 1_000);
