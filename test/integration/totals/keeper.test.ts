@@ -24,11 +24,11 @@ test("pauses nine times as long as it works, and has no timer until the next day
     assert.is(world.gateway.blocksRead, 0);
     await world.runUntilLogged(1);
     const [delay, ...pauses] = world.delays;
-    // No pause follows the last read, and a step of the final settlement reads several blocks.
+    // The pass ends by reading the first block of the unfinished day, which may follow half a slice of work.
     const unpausedBlocks =
       world.gateway.blocksRead - pauses.reduce((sum, pause) => sum + pause) / (9 * BLOCK_MS);
     assert.equal([delay, Math.min(...pauses)], [PASS_DELAY_MS, 9 * 2 * BLOCK_MS]);
-    assert.ok([0, 1].includes(unpausedBlocks), `${unpausedBlocks} blocks had no pause`);
+    assert.ok([1, 2].includes(unpausedBlocks), `${unpausedBlocks} blocks had no pause`);
     world.commit();
     assert.is(world.timers.size, 0);
     world.ledger.state = HEAD;
