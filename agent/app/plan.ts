@@ -2,6 +2,10 @@
 
 import type { TransactionView } from "../api/governance.ts";
 import type { Identity } from "../ports/signer.ts";
+import type { Upgrade } from "./admin/upgrade.ts";
+
+/** Returns the keys once the user has confirmed the change, and the protocol upgrade that it includes. */
+export type ConfirmedSigner = (upgrade?: Upgrade | null) => Promise<Identity>;
 
 /**
  * A change that is planned but not made. Before the web UI commits a change, it plans it again and compares
@@ -13,9 +17,9 @@ export type Plan<Preview> = {
   /**
    * Makes the change and returns its transactions, without waiting for their block.
    *
-   * @param signer returns the keys. It is called before anything is stored, and only if there is something to sign.
+   * @param signer is called before anything is stored, and only if there is something to sign
    */
-  commit(signer: () => Promise<Identity>): Promise<readonly TransactionView[]>;
+  commit(signer: ConfirmedSigner): Promise<readonly TransactionView[]>;
 };
 
 /** A plan that changes only this gateway's files. */

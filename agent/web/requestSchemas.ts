@@ -167,6 +167,8 @@ export const savedKeyRequest = admitRequest.pick({ sealedKey: true }).partial();
 export const signPricesRequest = admitRequest.pick({ passphrase: true, sealedKey: true }).extend({
   tariff: typedTariff,
   start: z.int().min(0),
+  /** The protocol version of the upgrade that the preview has shown. */
+  upgradeTo: z.int().optional(),
   hash: z.string().regex(/^[0-9a-f]{64}$/),
 });
 export type SignPricesRequest = z.infer<typeof signPricesRequest>;

@@ -48,7 +48,7 @@ export async function planSigningAgain(
 ): Promise<SigningAgainPlan> {
   const chosen = chosenAmong((await agent.changes()).changes, ids);
   const info = await agent.charter();
-  const { street, sequence } = await readStreetPrices(agent, context, info);
+  const { street, sequence } = await readStreetPrices(agent, context, info, "without-upgrade");
   const refused = waitingTransactions({ waitingAdminTransactions: chosen.map(({ signed }) => signed) });
   const contents = refused.map((one) => renewed(one, { info, street, refused, sequence }));
   const shown = contents.map((content, at) =>
@@ -85,11 +85,12 @@ function chosenAmong(changes: readonly ChangeView[], ids: readonly string[]): re
         fix: change.next,
       });
   }
-  // Prices go first, so that a long batch cannot delay them beyond their start.
+  // Prices go before a long batch, which could delay them beyond their start, but after the upgrade that they may need.
   const chosen = changes.filter(({ id }) => ids.includes(id));
   return [
+    ...chosen.filter(({ kind }) => kind === "rules"),
     ...chosen.filter(({ kind }) => kind === "policy"),
-    ...chosen.filter(({ kind }) => kind !== "policy"),
+    ...chosen.filter(({ kind }) => kind !== "rules" && kind !== "policy"),
   ];
 }
 

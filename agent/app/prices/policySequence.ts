@@ -22,9 +22,9 @@ import { followerWarnings, moneyWarnings, policyBefore } from "./tariffWarnings.
 export async function refuseOutOfSequence(path: string, file: PolicyFile, signing: Signing): Promise<void> {
   const { gateway } = signing;
   if (gateway === null) return;
-  if (file.currency !== undefined) refuseOldProtocol(gateway);
+  if (file.currency !== undefined) await refuseOldProtocol(gateway);
 
-  const street = await replaceable(signing);
+  const street = await replaceable(signing, file.currency !== undefined);
   if (street === null) return;
   const { deployed, mode, isSite } = street;
   const current = newestTariff(deployed);
@@ -62,7 +62,10 @@ export async function replacementLines(
   compiled: readonly Policy[],
   signing: Signing,
 ): Promise<readonly string[]> {
-  const street = await replaceable(signing);
+  const street = await replaceable(
+    signing,
+    compiled.some(({ tariff }) => tariff),
+  );
   const first = compiled[0];
   const last = compiled.at(-1);
   if (street === null || first === undefined || last === undefined) return [];
@@ -101,9 +104,14 @@ function sharingFault(file: PolicyFile, street: TariffStreet): readonly [why: st
   return [`${has}, which needs protocol version ${SINCE.communities}`, "run `edso admin upgrade` first"];
 }
 
-/** Returns the street if a gateway is at hand and a newer policy can replace older ones there. */
-async function replaceable(signing: Signing): Promise<TariffStreet | null> {
+/**
+ * Returns the street if a gateway is at hand and a newer policy can replace older ones there.
+ *
+ * @param isTariff true if the policy can only be deployed under a version in which it replaces others
+ */
+async function replaceable(signing: Signing, isTariff: boolean): Promise<TariffStreet | null> {
   const { gateway } = signing;
-  if (gateway === null || gateway.streetInfo.rules.inForce.edition < SINCE.policiesReplace) return null;
+  if (gateway === null) return null;
+  if (!isTariff && gateway.streetInfo.rules.inForce.edition < SINCE.policiesReplace) return null;
   return (await readStreetPrices(gateway.agent, signing.context, gateway.streetInfo)).street;
 }

@@ -4,7 +4,8 @@ import type { LocalApi } from "../../api/endpoints.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
 import type { Identity } from "../../ports/signer.ts";
-import { type SubmittingAgent, submitChanges } from "../admin/submitChanges.ts";
+import type { SubmittingAgent } from "../admin/submitChanges.ts";
+import { submitWithUpgrade } from "../admin/upgrade.ts";
 import type { TariffPlan } from "./planTariff.ts";
 import { signPolicy } from "./signPolicy.ts";
 import type { StreetPrices } from "./streetPrices.ts";
@@ -16,7 +17,7 @@ export type PriceChange = {
   readonly preview: TariffPlan;
   /** Returns the transaction's content, for a caller that can also write it to a file or use two keys. */
   sign(regulator: Identity): Promise<TransactionContent>;
-  /** Signs as the Regulator and as the GridAdmin, and submits the transaction. */
+  /** Signs as the Regulator and as the GridAdmin, and submits the transaction with the upgrade that is due. */
   commit(admin: Identity): Promise<void>;
 };
 
@@ -26,8 +27,8 @@ export type PriceChange = {
  * @param planFor calls `planTariff`, and throws a refusal with the caller's error code
  */
 export async function planPriceChange(
-  agent: SubmittingAgent & Pick<LocalApi, "votes">,
-  { context, street, sequence }: StreetPrices,
+  agent: SubmittingAgent & Pick<LocalApi, "votes" | "charter">,
+  { context, street, sequence, upgrade }: StreetPrices,
   planFor: (street: TariffStreet) => TariffPlan,
 ): Promise<PriceChange> {
   const plan = planFor(street);
@@ -40,7 +41,7 @@ export async function planPriceChange(
     preview: { ...plan, warnings: [...plan.warnings, ...(await bylawWarnings(agent))] },
     sign,
     commit: async (admin) => {
-      await submitChanges({ agent, context, admin, sequence }, [await sign(admin)]);
+      await submitWithUpgrade({ agent, context, admin, sequence }, [await sign(admin)], upgrade);
     },
   };
 }

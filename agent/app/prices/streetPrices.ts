@@ -13,6 +13,7 @@ import type { Policy } from "../../core/membership/policy.ts";
 import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
 import type { SigningGateway } from "../admin/signingStreet.ts";
 import { freeSequenceOf } from "../admin/submitChanges.ts";
+import { dueUpgrade, UPGRADE_BLOCKS, type Upgrade } from "../admin/upgrade.ts";
 import { AppError } from "../failures/appError.ts";
 import { tariffStreetOf, type WaitingFacts, waitingTransactions } from "./tariffStreet.ts";
 
@@ -28,6 +29,8 @@ export type StreetPrices = {
   readonly soonest: IntervalIndex;
   /** The GridAdmin's first sequence number that is neither used nor waiting. */
   readonly sequence: number;
+  /** The upgrade that new prices include. `street` then has its version. */
+  readonly upgrade: Upgrade | null;
   readonly obstacle: PriceObstacle | null;
   readonly hasRefusedChange: boolean;
 };
@@ -45,12 +48,14 @@ export async function readStreetPrices(
   agent: Pick<LocalApi, "tariff" | "status">,
   context: LedgerContext,
   info: StreetInfoView,
+  mode: "with-upgrade" | "without-upgrade" = "with-upgrade",
 ): Promise<StreetPrices> {
   const [tariff, status] = await Promise.all([agent.tariff(), agent.status()]);
   const nowMs = Date.parse(status.now);
   const street = tariffStreetOf(tariff, nowMs);
   const transactions = waitingTransactions(info);
-  const expected = expectedStreet(street, context.genesis, info);
+  const upgrade = mode === "with-upgrade" ? dueUpgrade(info, status) : null;
+  const expected = afterUpgrade(expectedStreet(street, context.genesis, info), upgrade);
   const intervalAt = (atMs: number) => Math.max(tariff.nextInterval, Math.floor(atMs / street.intervalMs));
   return {
     context,
@@ -61,17 +66,29 @@ export async function readStreetPrices(
       intervalAt(nowMs + DELIVERY_MS) + 1 + POLICY_LEAD_INTERVALS + expected.earliest - street.earliest,
     ),
     sequence: freeSequenceOf(info),
-    obstacle: obstacleOf(info, transactions),
+    upgrade,
+    obstacle: obstacleOf(info, transactions, upgrade),
     hasRefusedChange: hasRefusedChange(status),
+  };
+}
+
+/** The prices may need the new version, so they start late enough to follow it. */
+function afterUpgrade(street: TariffStreet, upgrade: Upgrade | null): TariffStreet {
+  if (upgrade === null) return street;
+  return {
+    ...street,
+    protocolVersion: upgrade.toVersion,
+    earliest: intervalIndex(street.earliest + UPGRADE_BLOCKS),
   };
 }
 
 function obstacleOf(
   { rules, gridAdmin, regulator }: StreetInfoView,
   waiting: readonly Transaction[],
+  upgrade: Upgrade | null,
 ): PriceObstacle | null {
   if (gridAdmin.key !== regulator.key) return "separate-regulator";
-  if (rules.inForce.edition >= SINCE.tariffs) return null;
+  if (rules.inForce.edition >= SINCE.tariffs || upgrade !== null) return null;
   return isUpgradeSigned(rules.coming, waiting) ? "upgrade-waiting" : "needs-upgrade";
 }
 
@@ -79,12 +96,14 @@ function obstacleOf(
 export type PriceObstacle = "needs-upgrade" | "upgrade-waiting" | "separate-regulator";
 
 /**
- * Refuses a street whose protocol version has no tariffs, and says which step comes next.
+ * Refuses a street whose protocol version has no tariffs, unless the prices include the upgrade. It says which step comes next.
  *
  * @throws AppError `TARIFF_NEEDS_UPGRADE`
  */
-export function refuseOldProtocol({ streetInfo: { rules }, waiting }: SigningGateway): void {
-  if (rules.inForce.edition >= SINCE.tariffs) return;
+export async function refuseOldProtocol({ agent, streetInfo, waiting }: SigningGateway): Promise<void> {
+  const { rules } = streetInfo;
+  if (rules.inForce.edition >= SINCE.tariffs || dueUpgrade(streetInfo, await agent.status()) !== null) return;
+
   const why = `the street uses protocol version ${rules.inForce.edition}`;
   const isScheduled = isUpgradeSigned(rules.coming, waiting);
   const outdated = [...(rules.known < SINCE.tariffs ? ["this gateway"] : []), ...rules.outdated];

@@ -33,7 +33,7 @@ import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { withProgress } from "../shared/terminal/progress.ts";
 import type { Terminal } from "../shared/terminal/terminal.ts";
-import { type AccountsFlags, centsText, confirm, printLines, type Session } from "./session.ts";
+import { type AccountsFlags, centsText, confirmSigning, printLines, type Session } from "./session.ts";
 import { withStreetSession } from "./streetSession.ts";
 
 /** The data and services that a command needs to work on a site's accounts. */
@@ -77,9 +77,11 @@ export function withAccountsSession(
       terminal.error(`edso: change ${id} had no effect; see \`edso changes\`: ${escapeControls(what)}\n`);
     const open = await openAccounts(read, queue, { keeper, store, agent, settings, nowMs });
     const site = { ...open, byCashier: flags.cashierKeys !== undefined };
-    const signer = async () => {
+    const signer: Session["signer"] = async (upgrade) => {
       if (source.kind !== "agent") await agent.status();
-      return confirmedSigner(site, flags, dependencies);
+      const keys = await checkedSigner(site, flags, dependencies);
+      await confirmSigning({ flags, dependencies }, upgrade);
+      return keys;
     };
     await work({ ...site, flags, dependencies, accounting: siteAccounting(site), signer });
   });
@@ -149,7 +151,7 @@ export function amountText({ accounting: { settings } }: Session, amount: bigint
  *
  * @throws BillingError `BOOKS_UNCONFIRMED`; AppError `ADMIN_KEYS_OTHER`
  */
-async function confirmedSigner(
+async function checkedSigner(
   { siteAccounts, keeper }: OpenAccounts,
   flags: AccountsFlags,
   dependencies: CliDependencies,
@@ -164,7 +166,6 @@ async function confirmedSigner(
     throw new AppError("ADMIN_KEYS_OTHER", {
       why: `the keys in ${place} are not the ${whose}'s, as of block ${siteAccounts.state.height}`,
     });
-  await confirm({ flags, dependencies }, "Sign this?");
   return signer;
 }
 

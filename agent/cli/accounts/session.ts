@@ -4,11 +4,12 @@ import type { Accounting } from "../../app/accounts/accounting.ts";
 import { BillingError } from "../../app/accounts/billingError.ts";
 import type { Payee } from "../../app/accounts/payee.ts";
 import { householdOf } from "../../app/accounts/street/streetAccounts.ts";
+import { type Upgrade, upgradeLines } from "../../app/admin/upgrade.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
+import type { ConfirmedSigner } from "../../app/plan.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { isSiteAccount } from "../../core/market/siteAccount.ts";
-import type { Identity } from "../../ports/signer.ts";
 import type { AdminKeyFlags } from "../admin/adminKey.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { type ConfirmFlags, isConfirmed } from "../shared/terminal/confirm.ts";
@@ -23,7 +24,7 @@ export type Session = {
   readonly dependencies: CliDependencies;
   readonly accounting: Accounting;
   /** Loads the keys that the options name, checks them against the ledger, and asks for confirmation. */
-  signer(): Promise<Identity>;
+  readonly signer: ConfirmedSigner;
 };
 
 /** The part of a session that needs no ledger. */
@@ -48,6 +49,17 @@ export function warn({ dependencies }: Dialogue, warnings: readonly string[]): v
 export async function confirm({ flags, dependencies }: Dialogue, question: string): Promise<void> {
   if (!(await isConfirmed(dependencies.terminal, question, flags)))
     throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
+}
+
+/**
+ * Asks whether to sign, after showing the upgrade that the signature includes.
+ *
+ * @throws BillingError `BOOKS_UNCONFIRMED`
+ */
+export async function confirmSigning(dialogue: Dialogue, upgrade: Upgrade | null = null): Promise<void> {
+  const show = dialogue.flags.json === true ? warn : printLines;
+  if (upgrade !== null) show(dialogue, upgradeLines(upgrade));
+  await confirm(dialogue, "Sign this?");
 }
 
 export function centsText({ digits }: BillSettings, cents: number): string {

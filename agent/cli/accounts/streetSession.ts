@@ -10,7 +10,7 @@ import { TreasuryError } from "../../app/accounts/street/treasuryError.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";
-import { type AccountsFlags, confirm, type Session, warn } from "./session.ts";
+import { type AccountsFlags, confirmSigning, type Session, warn } from "./session.ts";
 
 export type StreetSession = Session & { readonly street: StreetAccounts };
 
@@ -26,9 +26,9 @@ export async function withStreetSession(
   onSite: () => Promise<void> = () => Promise.reject(new TreasuryError("BOOKS_NO_STREET")),
 ): Promise<void> {
   const { env, nowMs } = dependencies;
-  const signer = async () => {
+  const signer: Session["signer"] = async (upgrade) => {
     const { admin } = await (await import("../admin/signing.ts")).adminOf(flags, dependencies);
-    await confirm({ flags, dependencies }, "Sign this?");
+    await confirmSigning({ flags, dependencies }, upgrade);
     return admin;
   };
   let isSite = false;

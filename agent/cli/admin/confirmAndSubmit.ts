@@ -2,13 +2,14 @@ import type { Command } from "commander";
 import type { ChangeView } from "../../api/changes.ts";
 import { isBehindGap, listChanges } from "../../app/admin/readQueue.ts";
 import type { Signing, SigningGateway } from "../../app/admin/signingStreet.ts";
-import { submitChanges } from "../../app/admin/submitChanges.ts";
+import { dueUpgrade, submitWithUpgrade, type Upgrade, upgradeLines } from "../../app/admin/upgrade.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { waitingTransactions } from "../../app/prices/tariffStreet.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { type TransactionContent, transactionId } from "../../core/ledger/state/transaction.ts";
 import { resolveAliases } from "../../core/membership/aliases.ts";
+import { NEWEST_PROTOCOL_VERSION } from "../../core/membership/contracts.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { headBeforeSubmitting, reportOutcome } from "../gateway/submit.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
@@ -32,6 +33,7 @@ type Submitter = Signing & {
 
 type ShownTransaction = {
   readonly content: TransactionContent | (() => Promise<TransactionContent>);
+  readonly isPrices?: boolean;
   readonly shown: readonly string[];
   readonly outcome: string;
 };
@@ -57,6 +59,8 @@ export async function confirmAndSubmit(
   const gateway = withChangesBehindGap(submitter.gateway, changes);
   for (const { content } of transactions) if (typeof content !== "function") refuseRepeat(gateway, content);
   printLines(submitter, waitingLines({ ...submitter, gateway }, changes));
+  const upgrade = await includedUpgrade(gateway, transactions);
+  if (upgrade !== null) showUpgrade(submitter, upgrade);
   if (!(await isConfirmed(dependencies.terminal, "Sign this?", flags)))
     throw new AppError("SIGNING_UNCONFIRMED", {
       why: flags.json === true ? "--json asks no questions" : "the answer was not yes",
@@ -66,7 +70,7 @@ export async function confirmAndSubmit(
     contents.push(typeof content === "function" ? await content() : content);
   const head = await headBeforeSubmitting(gateway.agent, dependencies);
   const overtaken = () => new AppError("SIGNING_OVERTAKEN", { sequence: submitter.sequence });
-  const views = await submitChanges({ ...submitter, agent: gateway.agent, overtaken }, contents);
+  const views = await submitWithUpgrade({ ...submitter, agent: gateway.agent, overtaken }, contents, upgrade);
   if (flags.json !== true)
     dependencies.terminal.out(wrapped(views.map(waitingText).join(""), dependencies.terminal.columns));
   const submitted = views.map((view, index) => ({ ...view, shown: transactions[index]?.shown ?? [] }));
@@ -74,6 +78,24 @@ export async function confirmAndSubmit(
   for (const view of flags.json === true || flags.wait === true ? submitted : submitted.slice(-1))
     await reportOutcome(flags, dependencies, view, head);
   printLines(submitter, [...new Set(transactions.map(({ outcome }) => `note: ${outcome}`))]);
+}
+
+async function includedUpgrade(
+  { agent, streetInfo }: SigningGateway,
+  transactions: readonly ShownTransaction[],
+): Promise<Upgrade | null> {
+  const includesIt = ({ content, isPrices }: ShownTransaction) =>
+    isPrices === true || (typeof content !== "function" && ["payment", "policy"].includes(content.kind));
+  const isOld = streetInfo.rules.inForce.edition < NEWEST_PROTOCOL_VERSION;
+  return isOld && transactions.some(includesIt) ? dueUpgrade(streetInfo, await agent.status()) : null;
+}
+
+/** With `--json`, the standard output has only the transactions that the user has asked for. */
+function showUpgrade(submitter: Submitter, upgrade: Upgrade): void {
+  if (submitter.flags.json !== true) printLines(submitter, upgradeLines(upgrade));
+  else
+    for (const line of upgradeLines(upgrade))
+      submitter.dependencies.terminal.error(`edso: warning: ${line}\n`);
 }
 
 function withChangesBehindGap(gateway: SigningGateway, changes: readonly ChangeView[]): SigningGateway {

@@ -45,6 +45,8 @@ export type Decision = {
    * only after the user has confirmed what is shown.
    */
   readonly content: TransactionContent | (() => Promise<TransactionContent>);
+  /** True if `content` is a function that returns prices. Prices and payments include the upgrade that is due. */
+  readonly isPrices?: boolean;
   /** A summary in a few words. */
   readonly what: string;
   /** The details that the GridAdmin should check, one per line. */

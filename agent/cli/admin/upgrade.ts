@@ -4,14 +4,18 @@ import { Command } from "commander";
 import type { TransactionView } from "../../api/governance.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
 import { freeSequenceOf, submitChanges } from "../../app/admin/submitChanges.ts";
+import {
+  type Upgrade,
+  type UpgradeState,
+  upgradeContent,
+  upgradeLines,
+  upgradeState,
+} from "../../app/admin/upgrade.ts";
 import { AppError } from "../../app/failures/appError.ts";
-import { waitingTransactions } from "../../app/prices/tariffStreet.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { toHex } from "../../core/bytes.ts";
-import type { Transaction } from "../../core/ledger/state/transaction.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../core/membership/contracts.ts";
-import { height } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { submitAndReport } from "../gateway/submit.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
@@ -27,27 +31,27 @@ type Flags = GatewayFlags & AdminKeyFlags & SubmitFlags;
 export function upgradeCommand(dependencies: CliDependencies): Command {
   return withSubmitOptions(withAdminKey(withGateway(new Command("upgrade"))))
     .description("upgrade a running street to the newest protocol version")
-    .action((flags: Flags) => upgrade(flags, dependencies));
+    .action((flags: Flags) => upgradeStreet(flags, dependencies));
 }
 
-async function upgrade(flags: Flags, dependencies: CliDependencies): Promise<void> {
+async function upgradeStreet(flags: Flags, dependencies: CliDependencies): Promise<void> {
   const { terminal } = dependencies;
   const agent = agentOf(flags, dependencies);
   const streetInfo = await agent.charter();
-  if (streetInfo.rules.known < NEWEST_PROTOCOL_VERSION)
-    throw new AppError("UPGRADE_GATEWAYS_OLD", {
-      why: `the running agent only supports protocol version ${streetInfo.rules.known}`,
-      fix: "restart the agent with this release, and try again",
-    });
-  const done = alreadyDone(streetInfo, waitingTransactions(streetInfo));
-  if (done !== null) return terminal.out(wrapped(`${done} Nothing was signed.\n`, terminal.columns));
-  const { neighbours = [] } = await agent.status();
-  const unheard = gatewaysOfUnknownVersion(streetInfo, new Set(neighbours.map(({ name }) => name)));
+  const status = await agent.status();
+  const state = upgradeState(streetInfo, status);
+  if (state.kind === "blocked") throw outdatedError(state.outdated, status.name);
+  if (state.kind !== "possible")
+    return terminal.out(wrapped(`${doneText(state, streetInfo)} Nothing was signed.\n`, terminal.columns));
+
+  const { upgrade, unknown } = state;
   const admin = await gridAdminOf(streetInfo, flags, dependencies);
-  terminal.out(wrapped(announcement(streetInfo, unheard), terminal.columns));
+  const doubt = `The version of these gateways is not known; check that they are updated: ${unknown.join(", ")}.`;
+  const lines = [...upgradeLines(upgrade), ...(unknown.length > 0 ? [doubt] : [])];
+  terminal.out(wrapped(`${lines.join("\n")}\n`, terminal.columns));
   if (!(await isConfirmed(terminal, "Sign this?", flags)))
     throw new AppError("UPGRADE_UNCONFIRMED", { why: "the answer was not yes" });
-  const send = () => submitUpgrade(admin, streetInfo, flags, dependencies);
+  const send = () => submitUpgrade(admin, upgrade, streetInfo, flags, dependencies);
   await submitAndReport(flags, dependencies, send, "upgrade");
   terminal.out(
     wrapped(
@@ -57,33 +61,27 @@ async function upgrade(flags: Flags, dependencies: CliDependencies): Promise<voi
   );
 }
 
-/** Returns why no upgrade needs to be signed, or null if one does. */
-function alreadyDone({ rules }: StreetInfoView, waiting: readonly Transaction[]): string | null {
-  const { inForce, coming, known } = rules;
-  if (inForce.edition >= known) return `The street already uses protocol version ${inForce.edition}.`;
-  if (coming !== null && coming.edition >= known)
-    return `The upgrade to protocol version ${coming.edition} is already scheduled for block ${coming.fromHeight}.`;
-  return waiting.some(({ content }) => content.kind === "rules")
-    ? "The upgrade is already waiting for a block."
-    : null;
+function outdatedError(outdated: readonly string[], self: string): AppError {
+  const version = `protocol version ${NEWEST_PROTOCOL_VERSION}`;
+  return new AppError(
+    "UPGRADE_GATEWAYS_OLD",
+    outdated.includes(self)
+      ? {
+          why: `the running agent does not support ${version}`,
+          fix: "restart the agent with this release, and try again",
+        }
+      : { why: `these gateways do not support ${version} yet: ${outdated.join(", ")}` },
+  );
 }
 
-/**
- * Returns the other gateways whose protocol version is not known from a recent reading, such as a witness.
- *
- * @throws AppError `UPGRADE_GATEWAYS_OLD` if a gateway reports that it does not support the new version
- */
-function gatewaysOfUnknownVersion(
-  { members, rules }: StreetInfoView,
-  neighbours: ReadonlySet<string>,
-): readonly string[] {
-  const others = members.filter(({ name }) => neighbours.has(name));
-  const old = others.filter(({ knows }) => knows !== null && knows < rules.known).map(({ name }) => name);
-  if (old.length > 0)
-    throw new AppError("UPGRADE_GATEWAYS_OLD", {
-      why: `these gateways do not support protocol version ${rules.known} yet: ${old.join(", ")}`,
-    });
-  return others.filter(({ knows }) => knows === null).map(({ name }) => name);
+function doneText(
+  state: Extract<UpgradeState, { kind: "in-force" | "signed" }>,
+  { rules }: StreetInfoView,
+): string {
+  if (state.kind === "in-force") return `The street already uses protocol version ${rules.inForce.edition}.`;
+  return state.fromHeight === null
+    ? "The upgrade is already waiting for a block."
+    : `The upgrade to protocol version ${rules.coming?.edition} is already scheduled for block ${state.fromHeight}.`;
 }
 
 async function gridAdminOf(
@@ -100,28 +98,19 @@ async function gridAdminOf(
   });
 }
 
-function announcement({ rules }: StreetInfoView, unheard: readonly string[]): string {
-  return [
-    `The street will move from protocol version ${rules.inForce.edition} to ${rules.known}. Settled blocks do not change.`,
-    "This cannot be undone, and the gateways cannot return to a release without that version.",
-    ...(unheard.length === 0
-      ? []
-      : [`The version of these gateways is not known; check that they are updated: ${unheard.join(", ")}.`]),
-    "",
-  ].join("\n");
-}
-
 async function submitUpgrade(
   admin: Identity,
+  upgrade: Upgrade,
   streetInfo: StreetInfoView,
   flags: Flags,
   dependencies: CliDependencies,
 ): Promise<TransactionView> {
   const context = await readGenesisFile(placesOf(flags, dependencies).genesisFile, dependencies.verify);
+  const agent = agentOf(flags, dependencies);
   const overtaken = (cause: unknown) => new AppError("UPGRADE_WAITING", {}, cause);
   const [view] = await submitChanges(
-    { agent: agentOf(flags, dependencies), context, admin, sequence: freeSequenceOf(streetInfo), overtaken },
-    [{ kind: "rules", edition: streetInfo.rules.known, from: height(streetInfo.height + 1) }],
+    { agent, context, admin, sequence: freeSequenceOf(streetInfo), overtaken },
+    [await upgradeContent(agent, upgrade)],
   );
   return view as TransactionView;
 }

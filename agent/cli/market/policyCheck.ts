@@ -100,7 +100,11 @@ async function signAndSubmit(
       kind: "policy",
       signed: await signPolicy(regulator, policy),
     }));
-    return index === 0 ? { ...decision, shown: [...review, ...decision.shown] } : decision;
+    return {
+      ...decision,
+      isPrices: true,
+      shown: index === 0 ? [...review, ...decision.shown] : decision.shown,
+    };
   });
   await signDecision(signing, ...decisions);
 }

@@ -50,7 +50,7 @@ export async function changeTariff(
   const signing = await signingOf(flags, dependencies);
   const { gateway, charter } = signing;
   if (gateway === null) throw new RangeError("a tariff command has no options for offline signing");
-  refuseOldProtocol(gateway);
+  await refuseOldProtocol(gateway);
   const { agent, streetInfo } = gateway;
   const planNow = async () =>
     planPriceChange(agent, await readStreetPrices(agent, signing.context, streetInfo), (street) =>
@@ -64,6 +64,7 @@ export async function changeTariff(
   const nameOf = (id: MemberId) => charter.members.find(({ address }) => address === id)?.name ?? id;
   await signDecision(admin, {
     content: () => sign(regulator),
+    isPrices: true,
     what: `policy ${preview.policy.version}`,
     shown: planLines(preview, { ...street, nameOf }),
     outcome,

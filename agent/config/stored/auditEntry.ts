@@ -14,7 +14,7 @@ const ACTIONS = [
   "invited", "admitted", "invitation-withdrawn", "home-changed",
   "region-connected", "region-delegated", "delegation-ended", "region-disconnected", "uploads-forbidden", "uploads-allowed",
   "bank-details-changed", "issuer-bank-changed", "mail-server-changed", "accounts-taken-over",
-  "settings-changed", "meters-changed", "update-requested",
+  "settings-changed", "meters-changed", "update-requested", "protocol-upgraded",
   "backup-made", "restored", "continued-alone", "spare-key-named", "spare-key-used",
   "recovery-requested", "recovery-withdrawn", "recovery-confirmed", "recovery-signed",
 ] as const;

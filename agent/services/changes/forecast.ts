@@ -21,6 +21,7 @@ import { isByCashier } from "../../core/ledger/transactions/site/applyAccountSte
 import { maxWaitingOf } from "../../core/ledger/transactions/validateTransaction.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
 import type { Refusal } from "../../core/verdict.ts";
+import { withNeededVersion } from "./comingVersion.ts";
 
 /** The prediction for one transaction. */
 export type Prediction = {
@@ -64,7 +65,12 @@ export function forecast(
   for (const [index, signed] of waiting.entries()) {
     const { sequence, content } = signed.transaction;
     const size = encodeTransaction(signed).length;
+
+    // A version applies from the block after the one that schedules it.
+    const upgraded = withNeededVersion(block.context, block.state, signed, block.state.rules?.coming ?? null);
+    if (upgraded !== null) block = blockAfter({ ...block, state: upgraded });
     if (!hasRoom(block, content, size)) block = blockAfter(block);
+
     const mayWait = index >= pooled;
     let refusal = refusalIn(block, signed);
     for (

@@ -2,6 +2,7 @@
 
 import { quorum } from "../../core/consensus/quorum.ts";
 import { contextAt, rosterWithPendingChange } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
 import {
   GRID_ADMIN,
   isSameTransaction,
@@ -9,6 +10,7 @@ import {
   type SignedTransaction,
   type TransactionContent,
 } from "../../core/ledger/state/transaction.ts";
+import { isKnownToQuorum } from "../../core/ledger/transactions/applyProtocolVersion.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
 import {
   lastSequence,
@@ -22,6 +24,7 @@ import { height } from "../../core/units.ts";
 import { accept, ignore, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import type { Releases } from "../ledger/releases.ts";
 import { overtakenAmong } from "../pools/overtakenPolicies.ts";
+import { withNeededVersion } from "./comingVersion.ts";
 import type { Forecast } from "./forecast.ts";
 import type { LedgerHead } from "./outcomes.ts";
 
@@ -45,7 +48,11 @@ export function validateSubmitted(
     const { signer, sequence } = signed.transaction;
     const before = placeOf({ ...signed, transaction: { ...signed.transaction, sequence: sequence - 1 } });
     const follows = signer === GRID_ADMIN && sequence > lastSequence(state, signer) && taken.has(before);
-    const verdict = (follows ? validateSignature : validateTransaction)(next, state, signed);
+    const verdict = (follows ? validateSignature : validateTransaction)(
+      next,
+      expectedState(modules, signed, taken),
+      signed,
+    );
     if (verdict.kind !== "accept") return explained(verdict, signed);
     if (!modules.releases.isReadable(signed)) return ignore("RULES_NOT_READY", unready(modules));
     if (overtakenAmong([signed], state)(signed))
@@ -91,6 +98,28 @@ export function withoutEffect(
     );
   }
   return null;
+}
+
+/** Returns the head's state, with the upgrade that a transaction of the GridAdmin needs if that is about to apply. */
+function expectedState(
+  { ledger: { next, state }, releases }: SubmissionModules,
+  signed: SignedTransaction,
+  waiting: ReadonlyMap<string, SignedTransaction>,
+): LedgerState {
+  const { signer, sequence } = signed.transaction;
+  if (signer !== GRID_ADMIN) return state;
+
+  // A later upgrade replaces an earlier one.
+  const upgrades = [...waiting.values()]
+    .map(({ transaction }) => transaction)
+    .filter((one) => one.content.kind === "rules" && one.sequence < sequence)
+    .sort((one, other) => one.sequence - other.sequence);
+  const last = upgrades.at(-1)?.content;
+  const coming = last?.kind === "rules" ? { edition: last.edition, from: last.from } : state.rules?.coming;
+
+  // Without a quorum, the transaction would wait indefinitely, and so would all later ones.
+  if (!coming || !isKnownToQuorum(next.roster, releases.stated(), coming.edition)) return state;
+  return withNeededVersion(next, state, signed, coming) ?? state;
 }
 
 /**

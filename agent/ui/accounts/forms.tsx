@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useContext } from "preact/hooks";
 import type { ChangeRequest } from "../../web/accounts/accountsRequests.ts";
+import { UpgradeNotice } from "../adminKey/upgradeNotice.tsx";
 import { useAdminKey } from "../adminKey/useAdminKey.tsx";
 import type { Action } from "../shared/action.ts";
 import { type Fields, useFields } from "../shared/fields.tsx";
@@ -72,6 +73,7 @@ export function Confirmation(props: Success & { readonly open: OpenReview; reado
   return (
     <div class="confirmation">
       <ChangeForm submitText={props.text} onSubmit={() => actions.commit(props.open, key, props)}>
+        {props.open.upgrade && <UpgradeNotice {...props.open.upgrade} />}
         <div>{props.open.signs && key.fields}</div>
       </ChangeForm>
     </div>

@@ -21,6 +21,7 @@ import { Move } from "./move.tsx";
 import { Recovery } from "./recovery.tsx";
 import { Region } from "./region.tsx";
 import { Reset, ResetRequested } from "./reset.tsx";
+import { UpgradeScreen } from "./upgrade.tsx";
 
 const POLL_MS = 3_000;
 
@@ -39,7 +40,7 @@ export function AdminPage(): VNode {
     <OwnerPage
       screen={hash.value}
       texts={{ title, unavailable: (route === "recovery" ? texts.recovery : texts).unavailable }}
-      needsPassword={route !== "homes"}
+      needsPassword={route !== "homes" || screen === "upgrade"}
       read={() => askHousehold<Value>(`/page/v1/admin/${route}`)}
       pauseMs={POLL_MS}
     >
@@ -56,6 +57,8 @@ export function AdminPage(): VNode {
     return page<RegionPageView>(texts.region.title, "region", (data) => <Region {...data} />);
   if (screen === "recovery")
     return page<RecoveryPageView>(texts.recovery.title, "recovery", (data) => <Recovery {...data} />);
+  if (screen === "upgrade")
+    return page<HomesView>(texts.upgrade.title, "homes", (data) => <UpgradeScreen {...data} />);
   if (screen === "gaps")
     return page<GapsView>(texts.gaps.title, `gaps/${item}`, (data) => (
       <Gaps {...data} name={item} back={back} />

@@ -23,7 +23,7 @@ type Props = PageData<HomesView> & { readonly balances: AccountsState | null };
 
 export function Homes(page: PageData<HomesView>): VNode {
   const props = { ...page, balances: useBalances(page.owner) };
-  const { homes, nowMs, changes, isSettling } = props.value;
+  const { homes, nowMs, changes, isSettling, upgrade } = props.value;
   const earlier = homes.filter((home) => isEarlierHome(home, nowMs, props.balances?.accounts ?? []));
   const changesLink = (text: string) => <LinkButton kind="link" href="#/changes" text={text} />;
   return (
@@ -31,6 +31,12 @@ export function Homes(page: PageData<HomesView>): VNode {
       <Title text={texts.homes.title} />
       {!isSettling && <Notice title={texts.homes.standstill} text={texts.homes.standstillText} />}
       {changes.refused > 0 && <Notice title={t.change.refused} text={changesLink(t.change.list)} />}
+      {(upgrade.kind === "possible" || upgrade.kind === "blocked") && (
+        <Notice
+          title={texts.upgrade.old}
+          text={<LinkButton kind="link" href="#/admin/upgrade" text={texts.upgrade.title} />}
+        />
+      )}
       {changes.waiting > 0 && <p>{changesLink(texts.homes.waiting(changes.waiting))}</p>}
       {props.owner.isSite ? (
         <LinkRow kind="main" href="#/accounts/people/move" text={texts.homes.siteMove} />

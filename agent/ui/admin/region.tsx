@@ -37,7 +37,7 @@ export function Region(page: PageData<RegionPageView>): VNode {
       <Connection {...value} />
       {!isSupported && (
         <Notice title={region.upgrade} text={region.upgradeText}>
-          <LinkButton kind="link" href="#/updates" text={region.updates} />
+          <LinkButton kind="link" href="#/admin/upgrade" text={texts.upgrade.title} />
         </Notice>
       )}
       {newest.kind === "none" && <Disclosure />}

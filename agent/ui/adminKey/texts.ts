@@ -1,4 +1,4 @@
-/** The texts of the fields for the admin key. */
+/** The texts of the fields for the admin key, and of the upgrade that it may sign. */
 
 export const en = {
   file: "Admin key file",
@@ -12,6 +12,10 @@ export const en = {
   kept: (minutes: number) =>
     `This tab keeps your entry until you sign out or leave it unused for ${minutes} minutes.`,
   forget: "Forget it now",
+  upgrade: (from: number, to: number) =>
+    `Your signature moves the street from protocol version ${from} to ${to}`,
+  upgradeText:
+    "The new version applies only to later blocks. This cannot be undone, and the gateways cannot return to a release without that version.",
 };
 
 export const de: typeof en = {
@@ -30,4 +34,7 @@ export const de: typeof en = {
   kept: (minutes) =>
     `Dieser Tab behält Ihre Eingabe, bis Sie sich abmelden oder ihn ${minutes} Minuten nicht benutzen.`,
   forget: "Jetzt vergessen",
+  upgrade: (from, to) => `Ihre Signatur stellt die Gemeinschaft von Protokollversion ${from} auf ${to} um`,
+  upgradeText:
+    "Die neue Version gilt nur für spätere Blöcke. Das lässt sich nicht rückgängig machen, und die Gateways können nicht zu einer Softwareversion zurückkehren, die sie nicht unterstützt.",
 };

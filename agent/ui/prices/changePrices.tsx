@@ -5,6 +5,7 @@ import { useMemo, useState } from "preact/hooks";
 import type { ChangePreview, PricesState } from "../../web/prices/priceViews.ts";
 import type { TypedTariff } from "../../web/requestSchemas.ts";
 import { SigningForm } from "../adminKey/signingForm.tsx";
+import { UpgradeNotice } from "../adminKey/upgradeNotice.tsx";
 import { act, askPrices } from "../gateway.ts";
 import { t } from "../messages.ts";
 import { OwnerPage, type PageData } from "../ownerPage.tsx";
@@ -59,9 +60,14 @@ function Prices(props: Props): VNode {
   if (review === null && street.obstacle !== null) return <Overview street={street} />;
   if (review === null) return <EditForm {...props} action={action} onReview={plan} />;
   if (review.isSigned) return <Signed {...props} review={review} onClose={close} />;
-  const { tariff, start, hash, prices, before, warnings } = review;
+  const { tariff, start, hash, prices, before, warnings, upgrade } = review;
   const sign = async (key: object) => {
-    const { fault, value } = await send("prices/sign", { tariff, start, ...key });
+    const { fault, value } = await send("prices/sign", {
+      tariff,
+      start,
+      upgradeTo: upgrade?.toVersion,
+      ...key,
+    });
     // The gateway may have signed even though its answer was lost.
     if (fault !== null && !value?.waiting.includes(hash) && !value?.deployed.includes(hash))
       return fault.refusal?.code === "PAGE_PRICES_OUTDATED" ? ((await plan(tariff)) ?? fault) : fault;
@@ -73,6 +79,7 @@ function Prices(props: Props): VNode {
     <SigningForm action={action} hash={hash} onSign={sign} onBack={close}>
       <Title text={t.change.reviewTitle} />
       <p class="lead">{t.change.starts(startText(prices))}</p>
+      {upgrade && <UpgradeNotice {...upgrade} />}
       <PriceWarnings warnings={warnings} />
       <SummaryList rows={termRows(prices, street)} before={before === null ? [] : termRows(before, street)} />
       <p class="quiet">{before !== null && t.change.kept}</p>

@@ -175,7 +175,7 @@ export const dePrices: typeof enPrices = {
     impossible: "Die Preise lassen sich hier nicht ändern",
     obstacles: {
       "needs-upgrade":
-        "Dieses Formular benötigt Protokollversion 5, die Gemeinschaft verwendet eine ältere. Aktualisieren Sie edso auf allen Gateways. Wer den Admin-Schlüssel hat, führt dann auf einem davon „edso admin upgrade“ aus.",
+        "Dieses Formular benötigt Protokollversion 5, die Gemeinschaft verwendet eine ältere. Aktualisieren Sie edso auf allen Gateways. Dann öffnet sich dieses Formular, und die neuen Preise enthalten den Wechsel. Sendet ein Gateway keine Messwerte, signieren Sie den Wechsel unter Haushalte.",
       "upgrade-waiting":
         "Der Wechsel auf Protokollversion 5 ist signiert, gilt aber noch nicht. Er wird wirksam, sobald genügend Gateways aktualisiert sind. Dann öffnet sich dieses Formular automatisch.",
       "separate-regulator":

@@ -164,7 +164,7 @@ export const enPrices = {
     impossible: "Prices cannot be changed here",
     obstacles: {
       "needs-upgrade":
-        "This form needs protocol version 5, and the street uses an older one. Update edso on every gateway. The holder of the admin key then runs “edso admin upgrade” on one of them.",
+        "This form needs protocol version 5, and the street uses an older one. Update edso on every gateway. This form then opens, and the new prices include the upgrade. If a gateway sends no readings, sign the upgrade under Homes.",
       "upgrade-waiting":
         "The upgrade to protocol version 5 is signed, but not in force yet. It takes effect once enough gateways are updated. This form then opens automatically.",
       "separate-regulator":

@@ -15,6 +15,7 @@ import type {
 import type { MailServerView } from "../../app/accounts/mail/mailServer.ts";
 import type { MailPlan } from "../../app/accounts/mail/planMail.ts";
 import type { DeletionPreview } from "../../app/accounts/treasury/planDeletion.ts";
+import type { Upgrade } from "../../app/admin/upgrade.ts";
 import type { BillingDetails } from "../../config/policy/billingDetails.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import type { Tariff } from "../../config/policy/communitySettings.ts";
@@ -120,6 +121,8 @@ export type Review<Preview = unknown> = {
   readonly signs: boolean;
   /** True if the change signs nothing but can redirect money, so that it needs the owner's password. */
   readonly needsPassword: boolean;
+  /** Present if the signature also upgrades the street's protocol version. */
+  readonly upgrade?: Upgrade;
 };
 
 /** A file that is ready at `files/` followed by the id of its job. */

@@ -1,6 +1,8 @@
 /** Makes reviewed changes, one at a time, after checking the password or the key that confirms them. */
 
-import type { Progress } from "../../app/accounts/accounting.ts";
+import type { Accounting, Progress } from "../../app/accounts/accounting.ts";
+import { readDueUpgrade } from "../../app/admin/upgrade.ts";
+import { hashOf } from "../../core/hash.ts";
 import type { Client } from "../clients.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { AccountsHost } from "./accountsHost.ts";
@@ -12,6 +14,9 @@ import type { PlannedChange, Uploads } from "./plannedChange.ts";
 
 /** The reviews of all other changes show what only the treasurer may see. */
 const OPEN_TO_EVERY_GATEWAY: readonly ChangeRequest["kind"][] = ["move-out", "delete-accounts"];
+
+/** These changes book payments if they sign anything. */
+const PAYMENTS: readonly ChangeRequest["kind"][] = ["payment", "import", "undo", "assign", "cash"];
 
 export class Changes {
   /** The progress of the change that is under way, or null. */
@@ -49,7 +54,10 @@ export class Changes {
       const adminOf = async () =>
         proofs && proof ? proofs.adminOf(proof) : Promise.reject(new AccountsError("PAGE_BAD_REQUEST"));
       const admin = plan.signs ? await adminOf() : null;
-      await plan.commit(async () => admin ?? adminOf());
+      await plan.commit(async (upgrade) => {
+        if (upgrade && plan.upgrade === undefined) throw new AccountsError("PAGE_REVIEW_OUTDATED");
+        return admin ?? adminOf();
+      });
       logger.info("page.accounts.changed", {
         kind: asked.change.kind,
         digest: asked.digest,
@@ -68,10 +76,24 @@ export class Changes {
 
       const sources = { ...this.#sources, outbound: this.#host.outbound, report };
       const plan = await planChange(accounting, change, sources);
-      if (accounting.kind !== "community") return plan;
+      if (accounting.kind !== "community")
+        return plan.signs && PAYMENTS.includes(change.kind) ? withDueUpgrade(plan, accounting) : plan;
+
       // A community signs nothing. On a gateway, the password confirms what a key would.
       const movesMoney = plan.signs || plan.needsPassword;
       return { ...plan, signs: false, needsPassword: movesMoney && this.#host.proofs !== null };
     });
   }
+}
+
+/** Adds the upgrade that a payment includes to its review. The digest covers it, so that none is signed unseen. */
+async function withDueUpgrade(
+  plan: PlannedChange,
+  accounting: Exclude<Accounting, { kind: "community" }>,
+): Promise<PlannedChange> {
+  const upgrade = await (accounting.kind === "street"
+    ? readDueUpgrade(accounting.street.modules.agent, accounting.street)
+    : readDueUpgrade(accounting.site.agent, accounting.site.siteAccounts));
+  if (upgrade === null) return plan;
+  return { ...plan, upgrade, digest: hashOf(Buffer.from(JSON.stringify([plan.digest, upgrade]))) };
 }

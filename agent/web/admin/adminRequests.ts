@@ -24,6 +24,7 @@ const meter = z.strictObject({
   registersWh: z.array(z.int().min(0)).min(1).max(2),
 });
 export const homeChange = z.discriminatedUnion("kind", [
+  z.strictObject({ kind: z.literal("upgrade") }),
   z.strictObject({ kind: z.literal("move-out"), account: z.string().regex(/^\d{1,6}$/) }),
   z.strictObject({
     kind: z.literal("close-gap"),

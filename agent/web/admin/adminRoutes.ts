@@ -6,12 +6,14 @@
  */
 
 import { Hono } from "hono";
+import type { Audited } from "../../app/access/audit.ts";
 import { auditOf, isOwner, ownerOrInstaller } from "../access/visitors.ts";
 import { clientOf } from "../clients.ts";
 import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
 import {
   confirmRecoveryRequest,
+  type HomeChange,
   homeChange,
   linkChange,
   namedInviteRequest,
@@ -58,9 +60,7 @@ export function adminRoutes(parts: PageParts): Hono {
     "/sign",
     withValidBody(signHomeRequest, async (context, asked) => {
       await (await homeActions()).signHomeChange(parts, asked, clientOf(context));
-      const { change } = asked;
-      const subject = change.kind === "move-out" ? change.account : change.name;
-      await auditOf(context, parts)({ action: "home-changed", subject });
+      await auditOf(context, parts)(auditedChange(asked.change));
       return context.json({ hash: asked.hash });
     }),
   );
@@ -68,6 +68,11 @@ export function adminRoutes(parts: PageParts): Hono {
   serveRecovery(app, parts);
   serveReset(app, parts);
   return app;
+}
+
+function auditedChange(change: HomeChange): Audited {
+  if (change.kind === "upgrade") return { action: "protocol-upgraded" };
+  return { action: "home-changed", subject: change.kind === "move-out" ? change.account : change.name };
 }
 
 function serveRegion(app: Hono, parts: PageParts): void {

@@ -7,6 +7,7 @@ import type { GapToClose } from "../../app/admin/closeGap.ts";
 import type { Home } from "../../app/admin/homes.ts";
 import type { LowerTolerance } from "../../app/admin/lowerTolerance.ts";
 import type { SoleRole } from "../../app/admin/soleRoles.ts";
+import type { Upgrade, UpgradeState } from "../../app/admin/upgrade.ts";
 import type { DisplayNames } from "../../core/membership/displayName.ts";
 
 /** What every screen of the area knows about the street. */
@@ -25,6 +26,7 @@ export type HomesView = StreetFrame & {
   /** False while this gateway receives no blocks, so that the states may be out of date. */
   readonly isSettling: boolean;
   readonly changes: { readonly waiting: number; readonly refused: number };
+  readonly upgrade: UpgradeState;
 };
 
 export type GapsView = StreetFrame & {
@@ -44,6 +46,7 @@ export type HomeReview = { readonly hash: string } & (
       readonly soleRoles: readonly SoleRole[];
     }
   | { readonly kind: "close-gap"; readonly chargeMicro: string }
+  | { readonly kind: "upgrade"; readonly upgrade: Upgrade; readonly unknown: readonly string[] }
 );
 
 export type RecoveryPageView = RecoveryProgress &

@@ -1,4 +1,4 @@
-/** Reads the street for the administration area, and reviews and signs changes of its homes. Loaded on demand. */
+/** Reads the street for the administration area, and reviews and signs changes of its homes and its upgrade. Loaded on demand. */
 
 import { moveProgress } from "../../app/accounts/moves/moveProgress.ts";
 import { planMoveOut } from "../../app/accounts/moves/planMoveOut.ts";
@@ -8,7 +8,8 @@ import { chargeOfClosing, closingOf, gapsToClose } from "../../app/admin/closeGa
 import { HomeError } from "../../app/admin/homeError.ts";
 import { type HomeFacts, listHomes } from "../../app/admin/homes.ts";
 import { queueAfter, readQueue } from "../../app/admin/readQueue.ts";
-import { submitChanges } from "../../app/admin/submitChanges.ts";
+import { freeSequenceOf, submitChanges } from "../../app/admin/submitChanges.ts";
+import { upgradeContent, upgradeState } from "../../app/admin/upgrade.ts";
 import { readInvitedNames } from "../../app/founding/invitations/invitedNames.ts";
 import { nullForOlderAgent } from "../../app/ledger/reader/failures.ts";
 import { headState } from "../../app/ledger/reader/states.ts";
@@ -22,6 +23,7 @@ import type { Identity } from "../../ports/signer.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
 import { Proofs, signerOn } from "../accounts/proofs.ts";
 import type { Client } from "../clients.ts";
+import { PageError } from "../pageError.ts";
 import type { PageModules } from "../pageModules.ts";
 import type { PageParts } from "../pageParts.ts";
 import type { HomeChange, SignHomeRequest } from "./adminRequests.ts";
@@ -30,9 +32,10 @@ import type { GapsView, HomeReview, HomesView, MoveView } from "./adminViews.ts"
 type Planned = { readonly review: HomeReview; commit(admin: Identity): Promise<unknown> };
 
 export async function homesView(modules: PageModules): Promise<HomesView> {
-  const [{ facts, frame, status }, { changes }] = await Promise.all([
+  const [{ facts, frame, status }, { changes }, info] = await Promise.all([
     readStreet(modules),
     modules.admin.agent().changes(),
+    modules.admin.agent().charter(),
   ]);
   return {
     ...frame,
@@ -42,6 +45,7 @@ export async function homesView(modules: PageModules): Promise<HomesView> {
       waiting: changes.filter(({ state }) => state === "waiting").length,
       refused: changes.filter(({ state, isSeen }) => state === "refused" && !isSeen).length,
     },
+    upgrade: upgradeState(info, status),
   };
 }
 
@@ -67,6 +71,7 @@ export async function moveView(modules: PageModules, account: string): Promise<M
 
 /** @throws HomeError */
 export async function planHomeChange(modules: PageModules, change: HomeChange): Promise<Planned> {
+  if (change.kind === "upgrade") return planUpgrade(modules);
   if (change.kind === "move-out") {
     const { home, gaps } = await moveView(modules, change.account);
     if (["leaving-vote", "moving-out", "moved-out"].includes(home.state)) throw new HomeError("HOME_UNKNOWN");
@@ -112,6 +117,22 @@ export async function signHomeChange(
     if (review.hash !== hash) throw new AccountsError("PAGE_REVIEW_OUTDATED");
     await commit(admin);
   });
+}
+
+/** @throws PageError `PAGE_NOT_NOW` if the upgrade is signed already, or a gateway does not support it */
+async function planUpgrade({ admin, site }: PageModules): Promise<Planned> {
+  const agent = admin.agent();
+  const info = await agent.charter();
+  const state = upgradeState(info, await agent.status());
+  if (state.kind !== "possible") throw new PageError("PAGE_NOT_NOW");
+
+  const { upgrade, unknown } = state;
+  const signing = { agent, context: await site.street(), sequence: freeSequenceOf(info) };
+  return {
+    review: { kind: "upgrade", hash: hashOf(encode(JSON.stringify(state))), upgrade, unknown },
+    commit: async (keys) =>
+      submitChanges({ ...signing, admin: keys }, [await upgradeContent(agent, upgrade)]),
+  };
 }
 
 async function readStreet(modules: PageModules) {

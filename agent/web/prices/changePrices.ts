@@ -72,6 +72,7 @@ export async function previewChange(modules: PriceModules, typed: TypedTariff): 
     before: before === undefined ? null : summaryOf(before, weekBefore, prices.timeZone, street.intervalMs),
     start: policy.from,
     hash: policyHash(policy),
+    ...(read.upgrade && { upgrade: read.upgrade }),
   };
 }
 
@@ -91,6 +92,8 @@ export async function signChange(
   const admin = await modules.openAdmin(Buffer.from(asked.sealedKey, "base64"), passphrase);
   // Decrypting takes seconds on a small board, so the street is read afterwards.
   const read = withoutObstacle(await readStreet(modules));
+  if (read.upgrade?.toVersion !== asked.upgradeTo) throw new PageError("PAGE_PRICES_OUTDATED");
+
   const change = await planPriceChange(modules.agent(), read, (street) => {
     const plan = planTariff(asked.tariff, { ...street, earliest: intervalIndex(asked.start) });
     if (asked.start < read.soonest || plan.kind !== "planned" || policyHash(plan.policy) !== asked.hash)

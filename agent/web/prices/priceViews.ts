@@ -1,5 +1,6 @@
 /** The prices as they are sent to the browser. Amounts are micro-units, written as decimal integers. */
 
+import type { Upgrade } from "../../app/admin/upgrade.ts";
 import type { PriceObstacle } from "../../app/prices/streetPrices.ts";
 import type { TariffWarning } from "../../app/prices/tariffWarnings.ts";
 import type { GridMode } from "../../core/membership/genesis.ts";
@@ -48,6 +49,8 @@ export type ChangePreview = PricePreview & {
   /** The policy's first interval. The request to sign it repeats this and the hash. */
   readonly start: number;
   readonly hash: string;
+  /** Present if the signature also upgrades the street's protocol version. */
+  readonly upgrade?: Upgrade;
 };
 
 /** What the form for changing prices starts from. */

@@ -34,6 +34,7 @@ const street = new BilledStreet({
   hoursPerBlock: 6,
   // Several gateways write here, which protocol version 6 refuses.
   protocolVersion: 5,
+  outdated: "dep2",
 });
 const root = await mkdtemp(join(tmpdir(), "edso-street-"));
 await street.start();

@@ -190,7 +190,10 @@ test("names the option at fault before it asks for a key", () =>
   }));
 
 test("says which step comes first on a street with an older protocol version", () =>
-  withOffice({ ...STREET, rules: 4 }, async (office) => {
+  withOffice({ ...STREET, rules: 4, gateways: 4 }, async (office) => {
+    // The version of a gateway without recent readings is unknown, so the prices cannot include the upgrade.
+    await office.street.gateway("dep4").stop();
+    await office.street.pass(12, {});
     assert.match(
       (await set(office, FIRST)).error,
       /version 4.*run `edso admin upgrade`.*TARIFF_NEEDS_UPGRADE/s,
@@ -285,21 +288,29 @@ test("a policy file states the answer, and cannot drop it", () =>
   }));
 
 test("a street on protocol version 5 can answer only that it has a joint connection", () =>
-  withOffice({ ...STREET, rules: 5 }, async (office) => {
-    assert.match(
-      (await set(office, `${FIRST} --sharing registered`)).error,
-      /version 6.*edso admin upgrade/s,
-    );
-    assert.match((await set(office, FIRST)).out, /pay\s+twice.*needs\s+protocol\s+version\s+6/s);
-    const path = office.file("policy.yaml");
-    const terms = { intervalSeconds: "60", currency: "EUR", version: "2", sharing: "unregistered" };
-    await writeFile(path, policyFileText(terms));
-    assert.match(
-      (await run(office, ["policy", "sign", path, ...KEYS, "--yes"])).error,
-      /needs\s+protocol\s+version\s+6/,
-    );
-    assert.is((await set(office, "--sharing joint")).exit, 0);
-  }));
+  withOffice(
+    {
+      ...STREET,
+      rules: 5,
+      gateways: 2,
+      release: (name) => (name === "dep2" ? { newestProtocolVersion: 5 } : {}),
+    },
+    async (office) => {
+      assert.match(
+        (await set(office, `${FIRST} --sharing registered`)).error,
+        /version 6.*edso admin upgrade/s,
+      );
+      assert.match((await set(office, FIRST)).out, /pay\s+twice.*needs\s+protocol\s+version\s+6/s);
+      const path = office.file("policy.yaml");
+      const terms = { intervalSeconds: "60", currency: "EUR", version: "2", sharing: "unregistered" };
+      await writeFile(path, policyFileText(terms));
+      assert.match(
+        (await run(office, ["policy", "sign", path, ...KEYS, "--yes"])).error,
+        /needs\s+protocol\s+version\s+6/,
+      );
+      assert.is((await set(office, "--sharing joint")).exit, 0);
+    },
+  ));
 
 test("a policy file is warned of a bidding zone that is never fetched, and of a policy that follows it", () =>
   withOffice(STREET, async (office) => {

@@ -1,4 +1,4 @@
-/** `edso admin upgrade` against a street of real agents. */
+/** `edso admin upgrade`, and the upgrade that prices and payments include, against a street of real agents. */
 import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -77,5 +77,73 @@ test("asks for a restart where the running agent is an older release", () =>
   withOffice({ rules: 4, release: () => ({ newestProtocolVersion: 4 }) }, async (office) => {
     assert.match((await upgrade(office, AS_ADMIN)).error, /restart the agent.*UPGRADE_GATEWAYS_OLD/s);
   }));
+
+function run({ file }: Office, line: string, overrides: CliOverrides = {}) {
+  return edso([...line.split(" "), "--data", file("."), ...AS_ADMIN], {
+    agentClient: () => agentClient(file("socket")),
+    ...overrides,
+  });
+}
+
+async function changesOf({ file }: Office) {
+  const { changes } = await agentClient(file("socket")).changes();
+  return changes.map(({ kind, state }) => `${kind} ${state}`);
+}
+
+const PAYMENT = "admin payment --account dep1 --paid-in 5 --reason rent";
+const SHOWN = /from protocol version \d to 6.*cannot be undone/s;
+
+for (const rules of [1, 2, 3, 4, 5])
+  test(`a payment shows and includes the upgrade from version ${rules}`, () =>
+    withOffice({ rules, gateways: 2 }, async (office) => {
+      assert.match((await run(office, PAYMENT, { answers: "n" })).out, SHOWN);
+      assert.equal(await changesOf(office), []);
+
+      const paid = await run(office, `${PAYMENT} --yes --json`);
+      assert.match(paid.error, SHOWN);
+      assert.is(paid.out.trim().split("\n").length, 1);
+      assert.not.match((await run(office, `${PAYMENT}2 --yes`)).out, SHOWN);
+
+      await office.street.pass(4, {});
+      assert.equal(await changesOf(office), ["rules applied", "payment applied", "payment applied"]);
+      assert.is((await statusOf(office)).edition, 6);
+    }));
+
+test("nothing includes the upgrade while a gateway lacks the version, or its own update is on trial", async () => {
+  const releases = [
+    (name) => (name === "dep2" ? { newestProtocolVersion: 5 } : {}),
+    (name) => (name === "dep1" ? { isUpdateProved: async () => false } : {}),
+  ];
+  for (const release of releases)
+    await withOffice({ rules: 5, gateways: 2, release }, async (office) => {
+      assert.not.match((await run(office, `${PAYMENT} --yes`)).out, SHOWN);
+      assert.equal(await changesOf(office), ["payment waiting"]);
+    });
+});
+
+test("neither another change nor a file includes the upgrade", () =>
+  withOffice({ rules: 5 }, async (office) => {
+    await office.settle(
+      office.admin("grid-admin", ...PAYMENT.split(" ").slice(1), "--street-info", "charter"),
+    );
+    assert.is((await run(office, `${PAYMENT} --out ${office.file("payment")}`)).exit, 0);
+    assert.is((await office.ask("submit", office.file("payment"))).exit, 0);
+    assert.is((await run(office, "admin issue --to dep1 --amount 5 --yes")).exit, 0);
+    await office.street.pass(3, {});
+    assert.equal(await changesOf(office), ["payment applied", "payment applied", "issue applied"]);
+    assert.is((await statusOf(office)).edition, 5);
+  }));
+
+test("a payment does not wait for an upgrade that is far off, or that lacks a quorum", async () => {
+  const outdated = (name) => (name === "dep2" ? { newestProtocolVersion: 2 } : {});
+  for (const [from, release] of [
+    ["900", () => ({})],
+    ["1", outdated],
+  ])
+    await withOffice({ rules: 2, gateways: 2, release }, async (office) => {
+      await office.settle(office.admin("grid-admin", "protocol-version", "6", "--from-height", from));
+      assert.match((await run(office, `${PAYMENT} --yes`)).error, "TRANSACTION_NEEDS_RULES");
+    });
+});
 
 test.run();

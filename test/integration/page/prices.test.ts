@@ -135,9 +135,24 @@ test("a street that counts in ledger units keeps its prices and its payer when i
     assert.ok(warnings.some(({ kind }) => kind === "other-currency"));
   }));
 
+test("prices include the upgrade of an older street, but only if the preview has shown it", () =>
+  withPrices({ rules: 1 }, async (world, { street }) => {
+    await world.signIn();
+    const shown = await previewOf(world, EUROS);
+    assert.equal(shown.upgrade, { fromVersion: 1, toVersion: 6 });
+    assert.is(said(await sign(world, EUROS, shown)), "409 PAGE_PRICES_OUTDATED");
+    assert.is(said(await sign(world, EUROS, shown, { upgradeTo: 6 })), "200");
+    assert.equal((await stateOf(world)).waiting, [shown.hash]);
+
+    await street.pass(12, {});
+    assert.is((await street.gateway("dep1").agent.status()).rules.inForce.edition, 6);
+    assert.equal((await stateOf(world)).current, shown.prices);
+    assert.is((await previewOf(world, { trade: "0.18" })).upgrade, undefined);
+  }));
+
 test("an old protocol version and a separate Regulator are reported, and nothing is planned", async () => {
   const cases = [
-    [{ rules: 4 }, "needs-upgrade"],
+    [{ rules: 4, release: () => ({ newestProtocolVersion: 4 }) }, "needs-upgrade"],
     [{ amendGenesis: () => ({}) }, "separate-regulator"],
   ] as const;
   for (const [options, obstacle] of cases)

@@ -66,6 +66,14 @@ export class Model {
       if (added.includes(label)) added.splice(added.indexOf(label), 1);
       else if (told.isRepeat !== true) this.report("not-listed", `${label} on ${gateway}`);
     }
+    if (
+      isAccepted &&
+      added.includes("upgrade") &&
+      told.labels.some((one) => /^(payment|prices) /.test(one))
+    ) {
+      this.#acknowledged.add("upgrade");
+      added.splice(added.indexOf("upgrade"), 1);
+    }
     for (const label of added.filter((one) => !this.deployed.has(one)))
       this.report("unacknowledged", `${gateway} lists ${label} after ${told.error ?? "no request"}`);
     if (isAccepted || isUnanswered) this.#noteSeen(gateway, told);

@@ -88,6 +88,8 @@ export class Street {
       },
       mode: "grid-tied",
       rules: plan.protocolVersion,
+      // Otherwise, the first payment or price change would upgrade the street.
+      ...(!plan.mayUpgrade && { release: () => ({ newestProtocolVersion: plan.protocolVersion }) }),
       amendGenesis: ({ microgridId, intervalMs, firstInterval: earliest }) => ({
         regulatorKey: identityNamed("grid-admin").publicKey,
         policies: [

@@ -55,6 +55,8 @@ export type BilledPlan = {
   readonly solarPeakW?: number;
   /** A version below 5 has no currency, so the street then counts in ledger units. */
   readonly protocolVersion?: number;
+  /** A gateway that supports no newer version, so that no payment upgrades the street. */
+  readonly outdated?: string;
   /** The number of hours that a block of the history settles. The default is 24. */
   readonly hoursPerBlock?: number;
 };
@@ -122,6 +124,7 @@ export class BilledStreet {
       intervalMs: HOUR_MS,
       mode: "grid-tied",
       rules,
+      release: (name) => (name === plan.outdated ? { newestProtocolVersion: rules } : {}),
       moreModules: (name) => ({ treasury: this.treasuries.of(name) }),
       amendGenesis: () => ({
         firstInterval: earliest,
@@ -232,7 +235,7 @@ export class BilledStreet {
         boot: 1,
         time: "synchronised",
         content: measuredFrom(before, flow),
-        knows: NEWEST_PROTOCOL_VERSION,
+        knows: this.#plan.outdated ? this.#plan.protocolVersion : NEWEST_PROTOCOL_VERSION,
       };
       const message = readingSignBytes(reading, next.roster.chainId, next.roster.epoch);
       return { reading, signature: signMessage(secretKeyOf(key), message) };

@@ -70,10 +70,12 @@ export function planTransfer(site: OpenAccounts, transfer: Transfer): Parsed<Ste
     },
     stage: (change) => changeBillTexts(change, { bookings: { [key]: text } }),
   };
+  const store = () => commitTo(site.store)(stored.action, stored.stage);
   return {
-    value: planSteps(site, steps, reason === "other" ? null : checked.value, () =>
-      commitTo(site.store)(stored.action, stored.stage),
-    ),
+    value:
+      reason === "other"
+        ? planSteps(site, steps, null, store)
+        : planSteps(site, steps, checked.value, store, "payments"),
   };
 }
 

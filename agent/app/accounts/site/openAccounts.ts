@@ -13,7 +13,8 @@ import { currencyOf } from "../../../core/market/policy.ts";
 import { type AccountStep, accountStepText, MAX_STEPS } from "../../../core/site/accountSteps.ts";
 import type { Identity } from "../../../ports/signer.ts";
 import { type AdminQueue, queueAfter } from "../../admin/readQueue.ts";
-import { type SubmittingAgent, submitChanges } from "../../admin/submitChanges.ts";
+import type { SubmittingAgent } from "../../admin/submitChanges.ts";
+import { readDueUpgrade, submitWithUpgrade, type Upgrade } from "../../admin/upgrade.ts";
 import type { LedgerPlan } from "../../plan.ts";
 import { BillingError } from "../billingError.ts";
 import type { Bookkeeper } from "./bookkeeper.ts";
@@ -87,6 +88,7 @@ export function planSteps<Preview>(
   steps: readonly AccountStep[],
   preview: Preview,
   store?: () => Promise<unknown>,
+  kind: "payments" | "other" = "other",
 ): StepsPlan<Preview> {
   const { siteAccounts, byCashier = false } = site;
   const contents: TransactionContent[] = [];
@@ -100,9 +102,12 @@ export function planSteps<Preview>(
         accountStepText(step, (point) => pointName(siteAccounts, point), currencyOf(siteAccounts.state)),
       ),
     commit: async (signer) => {
-      const keys = steps.length === 0 ? null : await signer();
+      // The cashier's key cannot sign an upgrade.
+      const mayUpgrade = kind === "payments" && steps.length > 0 && !byCashier;
+      const upgrade = mayUpgrade ? await readDueUpgrade(site.agent, siteAccounts) : null;
+      const keys = steps.length === 0 ? null : await signer(upgrade);
       await store?.();
-      return keys === null ? [] : submitContents(site, contents, keys);
+      return keys === null ? [] : submitContents(site, contents, keys, upgrade);
     },
   };
 }
@@ -116,7 +121,12 @@ export function submitContents(
   { keeper, agent, nextSequence: sequence }: OpenAccounts,
   contents: readonly TransactionContent[],
   admin: Identity,
+  upgrade: Upgrade | null = null,
 ): Promise<readonly TransactionView[]> {
   const overtaken = () => new BillingError("BOOKS_BUSY", { sequence });
-  return submitChanges({ agent, context: keeper.place.context, admin, sequence, overtaken }, contents);
+  return submitWithUpgrade(
+    { agent, context: keeper.place.context, admin, sequence, overtaken },
+    contents,
+    upgrade,
+  );
 }

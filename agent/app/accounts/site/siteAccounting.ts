@@ -116,13 +116,14 @@ function paymentsPlan(
   bookings: ImportPlan["bookings"],
   { action, stage }: StoredChange,
 ): ReturnType<Accounting["planPayments"]> {
-  return planSteps(site, paymentSteps(site.siteAccounts, bookings), null, async () => {
+  const store = async () => {
     if (site.byCashier) assertOnlyPayments(bookings);
     await commitTo(site.store)(action, async (change) => {
       await stage?.(change);
       await changeBillTexts(change, { bookings: reversalTexts(site.siteAccounts, bookings) });
     });
-  });
+  };
+  return planSteps(site, paymentSteps(site.siteAccounts, bookings), null, store, "payments");
 }
 
 function overview({

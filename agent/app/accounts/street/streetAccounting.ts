@@ -8,6 +8,7 @@ import { chainIdOf } from "../../../core/membership/genesis.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { dateAt, firstOfDate, laterDate } from "../../../input/calendar.ts";
 import { refusedTexts } from "../../admin/readQueue.ts";
+import { readDueUpgrade } from "../../admin/upgrade.ts";
 import type { LedgerPlan } from "../../plan.ts";
 import { communityPeriods } from "../../prices/sharingPeriods.ts";
 import type { Accounting, Days, StoredChange } from "../accounting.ts";
@@ -201,10 +202,11 @@ function paymentsPlan(
     preview: null,
     stepTexts: () => contents.map((content) => transactionText(content, nameOf, street.settings.currency)),
     commit: async (signer) => {
-      const keys = contents.length === 0 ? null : await signer();
+      const upgrade = contents.length === 0 ? null : await readDueUpgrade(street.modules.agent, street);
+      const keys = contents.length === 0 ? null : await signer(upgrade);
       return asTreasurer(street, async () => {
         await commitInStreet(street)(action, stage);
-        return keys === null ? [] : submitPlanned(street, contents, keys);
+        return keys === null ? [] : submitPlanned(street, contents, keys, upgrade);
       });
     },
   };

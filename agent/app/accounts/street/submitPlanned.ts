@@ -6,7 +6,7 @@ import { msg } from "../../../input/message.ts";
 import type { Signer } from "../../../ports/signer.ts";
 import { untilDecided } from "../../admin/awaitOutcome.ts";
 import { listChanges } from "../../admin/readQueue.ts";
-import { submitChanges } from "../../admin/submitChanges.ts";
+import { submitWithUpgrade, type Upgrade } from "../../admin/upgrade.ts";
 import { BillingError } from "../billingError.ts";
 import type { StreetAccounts } from "./streetAccounts.ts";
 import { TreasuryError } from "./treasuryError.ts";
@@ -38,6 +38,7 @@ export async function submitPlanned(
   street: StreetAccounts,
   contents: readonly TransactionContent[],
   admin: Signer,
+  upgrade: Upgrade | null = null,
 ): Promise<readonly TransactionView[]> {
   const { modules, nextSequence: sequence } = street;
   await assertCurrent(street);
@@ -48,7 +49,7 @@ export async function submitPlanned(
   const named = contents.map((one) =>
     one.kind === "payment" && gateway !== null ? { ...one, gateway } : one,
   );
-  return submitChanges({ ...modules, admin, sequence, overtaken }, named);
+  return submitWithUpgrade({ ...modules, admin, sequence, overtaken }, named, upgrade);
 }
 
 /**

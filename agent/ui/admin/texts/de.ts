@@ -26,6 +26,17 @@ export const de: typeof en = {
     inviteAgain: "Neue Einladung erstellen",
     withdraw: "Einladung zurückziehen",
   },
+  upgrade: {
+    title: "Protokollversion wechseln",
+    old: "Die Gemeinschaft verwendet eine ältere Protokollversion",
+    why: "Die neueste Version korrigiert die Abrechnung und bringt weitere Funktionen. Sobald feststeht, dass alle Gateways sie unterstützen, enthält Ihre nächste Preisänderung oder Zahlung den Wechsel. Sie können ihn auch jetzt signieren.",
+    review: "Wechsel prüfen",
+    unknown: (names) => `Die Version dieser Gateways ist nicht bekannt. Prüfen Sie, ob sie aktualisiert sind: ${names}.`,
+    blocked: "Aktualisieren Sie zuerst alle Gateways",
+    outdated: (names) => `Diese Gateways unterstützen die neueste Protokollversion noch nicht: ${names}.`,
+    signed: "Der Wechsel ist signiert, gilt aber noch nicht.",
+    inForce: "Die Gemeinschaft verwendet die neueste Protokollversion.",
+  },
   states: {
     online: () => "Online",
     offline: (time) => (time ? `Offline, keine Messwerte seit ${time}` : "Offline"),

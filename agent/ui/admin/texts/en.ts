@@ -29,6 +29,17 @@ export const en = {
     inviteAgain: "Create a new invitation",
     withdraw: "Withdraw the invitation",
   },
+  upgrade: {
+    title: "Upgrade the protocol version",
+    old: "The street uses an older protocol version",
+    why: "The newest version corrects the settlement and adds features. Once all gateways are known to support it, your next price change or payment includes the upgrade. You can also sign it now.",
+    review: "Review the upgrade",
+    unknown: (names: string) => `The version of these gateways is not known. Check that they are updated: ${names}.`,
+    blocked: "Update all gateways first",
+    outdated: (names: string) => `These gateways do not support the newest protocol version yet: ${names}.`,
+    signed: "The upgrade is signed, and is waiting to take effect.",
+    inForce: "The street uses the newest protocol version.",
+  },
   states: {
     online: () => "Online",
     offline: (time: Time): string => (time ? `Offline, no readings since ${time}` : "Offline"),

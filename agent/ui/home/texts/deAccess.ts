@@ -126,6 +126,7 @@ export const deAccess: typeof enAccess = {
       "region-disconnected": "Von der Region getrennt",
       "uploads-forbidden": "Meldungen an eine Region verboten",
       "uploads-allowed": "Meldungen an eine Region wieder erlaubt",
+      "protocol-upgraded": "Wechsel der Protokollversion signiert",
       "home-changed": "Änderung eines Haushalts signiert",
       "settings-changed": "Einstellungen geändert",
       "meters-changed": "Zähler geändert",

@@ -125,6 +125,7 @@ export const enAccess = {
       "region-disconnected": "Disconnected from the region",
       "uploads-forbidden": "Uploads to a region forbidden",
       "uploads-allowed": "Uploads to a region allowed again",
+      "protocol-upgraded": "Protocol upgrade signed",
       "home-changed": "Change of a home signed",
       "settings-changed": "Settings changed",
       "meters-changed": "Meters changed",
