@@ -1,4 +1,4 @@
-# Tests and builds a tagged commit, and attaches the packages, the APT repository and the image to a draft release.
+# Tests and builds a tagged commit, and attaches the packages and the APT repository to a draft release.
 # docs/contributing/release.md lists the keys that it needs.
 name: Release
 
@@ -40,45 +40,8 @@ jobs:
     with:
       release: true
 
-  # This job installs and runs Debian's packages as root, so it gets no private key.
-  image:
-    needs: tests
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    container:
-      # mmdebstrap mounts file systems, and runs arm64 programs through the kernel's binfmt_misc.
-      image: node:24-bookworm
-      options: --privileged --init
-    steps:
-      - uses: actions/checkout@v4
-        with:
-          persist-credentials: false
-      - name: Store the public keys
-        run: |
-          git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          printf '%s\n' "${EDSO_RELEASE_PUB:?}" >/tmp/release.pub
-          printf '%s\n' "${EDSO_RESERVE_PUB:?}" >/tmp/reserve.pub
-      - name: Install the tools
-        run: |
-          apt-get -qq update
-          apt-get -qq install --yes --no-install-recommends mmdebstrap arch-test qemu-user-static binfmt-support \
-            debian-archive-keyring kmod xz-utils zstd dosfstools mtools e2fsprogs systemd
-          update-binfmts --enable qemu-aarch64
-          npm ci --no-audit --no-fund
-      - name: Build the image and its entry for Raspberry Pi Imager
-        run: |
-          npm run image -- --arch arm64 --out /tmp/image --trust /tmp/release.pub --trust /tmp/reserve.pub \
-            --url "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
-      - uses: actions/upload-artifact@v4
-        with:
-          name: image
-          path: /tmp/image
-          if-no-files-found: error
-          compression-level: 0
-          retention-days: 7
-
   packages:
-    needs: image
+    needs: tests
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     environment: release
@@ -95,10 +58,6 @@ jobs:
           apt-get -qq update
           apt-get -qq install --yes --no-install-recommends gnupg lintian
           npm ci --ignore-scripts --no-audit --no-fund
-      - uses: actions/download-artifact@v4
-        with:
-          name: image
-          path: /tmp/image
       - name: Build, sign and verify
         env:
           EDSO_RELEASE_KEY: ${{ secrets.EDSO_RELEASE_KEY }}
@@ -115,15 +74,11 @@ jobs:
           unset EDSO_RELEASE_KEY EDSO_ARCHIVE_KEY
           npm run release -- --key "$keys/release.pem" --apt-key "$keys/archive.asc" --out /tmp/release \
             --trust "$keys/release.pub" --trust "$keys/reserve.pub"
-          npm run release -- --key "$keys/release.pem" --image /tmp/image
           # This fails if the private key is not the one that the packages trust.
           npm run release -- --key "$keys/release.pub" --verify /tmp/release
-      - name: Check the packages, and put all files in one folder
+      - name: Check the packages
         run: |
           lintian --allow-root --fail-on error,warning /tmp/release/*.deb
-          mv /tmp/image/SHA256SUMS /tmp/release/SHA256SUMS.image
-          mv /tmp/image/SHA256SUMS.sig /tmp/release/SHA256SUMS.image.sig
-          mv /tmp/image/* /tmp/release/
       - uses: actions/upload-artifact@v4
         with:
           name: release

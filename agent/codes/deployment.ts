@@ -14,7 +14,6 @@ export const DEPLOYMENT = {
   CARD_DUPLICATE: { what: "a setting appears twice in edso.toml", next: FIX_CARD_SETTING },
   CARD_MISSING: { what: "a setting in edso.toml needs another setting that is missing", next: FIX_CARD_SETTING },
   CARD_NOT_APPLIED: { what: "a setting in edso.toml could not be applied", next: "fix the problem that status.txt reports, then restart the gateway" },
-  CARD_SIGNED: { what: "this setting in edso.toml cannot be changed after the household's keys have been created", next: "restore the previous value" },
   CARD_SYNTAX: { what: "a line in edso.toml is not a setting, a section heading or a comment", next: FIX_CARD_SETTING },
   CARD_TOO_LARGE: { what: "edso.toml is too large", next: FIX_CARD_SETTING },
   CARD_UNKNOWN_KEY: { what: "edso.toml contains an unknown setting", next: FIX_CARD_SETTING },

@@ -4,9 +4,8 @@ import { rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { OWN_KEYS, REMOVED_KEYS, updateKeyFiles } from "../../agent/adapters/systemd/updateKeyFiles.ts";
 import type { RemoteAccessRequest, RemoteAccessView } from "../../agent/ports/remoteAccess.ts";
-import { syncFolder, writeWhole } from "../firstBoot/durableFile.ts";
-import { isPreparedCard } from "../firstBoot/preparedCard.ts";
-import { UPDATE_TIMER } from "../firstBoot/system.ts";
+import { syncFolder, writeWhole } from "../bootPartition/durableFile.ts";
+import { isPreparedCard } from "../bootPartition/preparedCard.ts";
 import { retireCloudInit } from "./bootPartition.ts";
 import { listLogins, removeLogins } from "./logins.ts";
 
@@ -15,6 +14,7 @@ export const REQUESTS: readonly RemoteAccessRequest[] = ["list", "remove-logins"
 /** deploy/deb/files/postinst looks for the words "removed by the household". */
 const REMOVED_NOTE =
   "The package's update keys were removed by the household. Delete this file to trust them again.\n";
+const UPDATE_TIMER = "edso-update.timer";
 const PUBLIC_MODE = 0o644;
 
 /** Returns the access that remains after the request. `root` is the folder that stands for `/`. */

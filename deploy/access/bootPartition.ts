@@ -7,9 +7,9 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { syncFolder, textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
-import { eraseFile } from "../firstBoot/imagerFiles.ts";
-import { sshKeys } from "../firstBoot/values.ts";
+import { syncFolder, textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
+import { eraseFile } from "../bootPartition/eraseFile.ts";
+import { sshKeys } from "../bootPartition/values.ts";
 
 const BOOT = "boot/firmware";
 /** @source canonical/cloud-init, tools/ds-identify and systemd/cloud-init.target (commit 04eacd06) */

@@ -9,10 +9,11 @@ import { lstatSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DAY_MS } from "../../agent/core/units.ts";
 import type { Login } from "../../agent/ports/remoteAccess.ts";
-import { asUser, type Owner } from "../firstBoot/asUser.ts";
-import { syncFolder, textIfAny } from "../firstBoot/durableFile.ts";
-import { SSH_KEYS } from "../firstBoot/system.ts";
+import { asUser, type Owner } from "../bootPartition/asUser.ts";
+import { syncFolder, textIfAny } from "../bootPartition/durableFile.ts";
 
+/** sshd may be configured to read a file for each account from this folder. */
+const SSH_KEYS = "etc/ssh/authorized_keys.d";
 type Account = Owner & { readonly name: string; readonly home: string; readonly hasPassword: boolean };
 
 /** sshd reads these files in a home directory by default. */

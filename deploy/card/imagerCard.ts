@@ -7,8 +7,8 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readSource } from "../../agent/input/yamlSource.ts";
 import { parametersOf } from "../../firmware-config/edit/kernelParameters.ts";
+import { textIfAny } from "../bootPartition/durableFile.ts";
 import { DeployError } from "../deployError.ts";
-import { textIfAny } from "../firstBoot/durableFile.ts";
 import { NETWORK_CONFIG, networksIn } from "../wifi/networkConfig.ts";
 
 /** The folder on the card from which the first start installs edso, and which it then deletes. */

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { renderSVG, renderUnicodeCompact } from "uqr";
 import { HOTSPOT_PAGE, type Hotspot } from "../../agent/core/installation/wifi.ts";
+import { textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
 import { DeployError } from "../deployError.ts";
-import { textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
 
 /** The page's name in the installer's folder. */
 export const LABELS = "labels.html";

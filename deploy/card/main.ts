@@ -2,8 +2,8 @@
 import "../launch/requireNode.js";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { isExampleUrl } from "../bootPartition/values.ts";
 import { runProgram, usageError } from "../deployError.ts";
-import { isExampleUrl } from "../firstBoot/values.ts";
 import { type CardPackage, DEFAULT_FOLDER, readCardPackage } from "../installer/installerFolder.ts";
 import { refuseKeptOptions } from "../installer/keptOptions.ts";
 import { BOARD_NAMES, rtcOf } from "./bootSettings.ts";

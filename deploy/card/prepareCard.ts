@@ -9,9 +9,9 @@ import {
   shortCodeOf,
   showShortCode,
 } from "../../agent/core/membership/shortCode.ts";
+import { writeWhole } from "../bootPartition/durableFile.ts";
 import { sourceText } from "../deb/sourceText.ts";
 import { DeployError } from "../deployError.ts";
-import { writeWhole } from "../firstBoot/durableFile.ts";
 import type { CardPackage } from "../installer/installerFolder.ts";
 import { newHotspot } from "../wifi/newHotspot.ts";
 import { type BootSettings, bootSettings, rtcOf } from "./bootSettings.ts";

@@ -13,7 +13,7 @@ export type RootProgram = { readonly entry: string; readonly name: string };
 export const ROOT_PROGRAMS: readonly RootProgram[] = [
   { entry: "deploy/takeOver/main.ts", name: "takeOver.js" },
   { entry: "deploy/update/main.ts", name: "update.js" },
-  { entry: "deploy/firstBoot/main.ts", name: "firstBoot.js" },
+  { entry: "deploy/bootPartition/main.ts", name: "status.js" },
   { entry: "deploy/wifi/main.ts", name: "wifi.js" },
   { entry: "deploy/access/main.ts", name: "access.js" },
 ];

@@ -4,8 +4,8 @@ import { readFile, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
+import { textIfAny } from "../bootPartition/durableFile.ts";
 import { DeployError } from "../deployError.ts";
-import { textIfAny } from "../firstBoot/durableFile.ts";
 
 /** The folder that the installer's commands use without `--folder`. */
 export const DEFAULT_FOLDER = join(homedir(), "edso-installer");

@@ -1,6 +1,7 @@
 /** Decides which update URL a new package carries, and what the installer must do for gateways that have another. */
+
+import { isExampleUrl, updateUrl } from "../bootPartition/values.ts";
 import { usageError } from "../deployError.ts";
-import { isExampleUrl, updateUrl } from "../firstBoot/values.ts";
 import type { BuildRecord } from "./installerFolder.ts";
 
 /**

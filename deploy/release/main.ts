@@ -16,20 +16,19 @@ import { writeRepository } from "./aptRepository.ts";
 import { withArchiveKey } from "./archiveKey.ts";
 import { bundleDeb, verifyBundles } from "./bundleDeb.ts";
 import { publicKey, releaseKey } from "./releaseKey.ts";
-import { signListed, signSums, verifySums } from "./signedSums.ts";
+import { signSums, verifySums } from "./signedSums.ts";
 
 const USAGE =
-  "npm run release -- --key PRIVATE with --out DIR [--trust PUBLIC …] [--apt-key PRIVATE] or --bundle DEB or --image DIR, or --key PUBLIC --verify DIR";
+  "npm run release -- --key PRIVATE with --out DIR [--trust PUBLIC …] [--apt-key PRIVATE] or --bundle DEB, or --key PUBLIC --verify DIR";
 const ROOT = resolve(import.meta.dirname, "../..");
 
 await runProgram(async () => {
-  const { key, out, verify, bundle, image, trust = [], "apt-key": aptKey } = flagsOf(process.argv.slice(2));
-  const works = [out, verify, bundle, image].filter((given) => given !== undefined);
+  const { key, out, verify, bundle, trust = [], "apt-key": aptKey } = flagsOf(process.argv.slice(2));
+  const works = [out, verify, bundle].filter((given) => given !== undefined);
   if (key === undefined || works.length !== 1)
-    throw usageError("--key is required, with exactly one of --out, --verify, --bundle and --image", USAGE);
+    throw usageError("--key is required, with exactly one of --out, --verify and --bundle", USAGE);
   if (aptKey !== undefined && out === undefined) throw usageError("--apt-key needs --out", USAGE);
   if (bundle !== undefined) return console.log(await bundleDeb(bundle, privateKey(key)));
-  if (image !== undefined) return console.log(`${signListed(image, privateKey(key)).join("\n")}\nsigned`);
   const names =
     out === undefined
       ? verified(verify ?? "", publicKey(key))
@@ -120,7 +119,6 @@ function flagsOf(args: readonly string[]) {
         out: flag,
         verify: flag,
         bundle: flag,
-        image: flag,
         trust: flags,
         "apt-key": flag,
       },

@@ -11,28 +11,13 @@ const SUMS = "SHA256SUMS";
 const SIGNATURE = "SHA256SUMS.sig";
 const LINE = /^([0-9a-f]{64}) {2}([^/\s]+)$/;
 
-/** Writes SHA256SUMS for the named files in `folder`. */
-export function writeSums(folder: string, names: readonly string[]): void {
-  const lines = [...names].sort().map((name) => `${sha256(join(folder, name))}  ${name}\n`);
-  writeFileSync(join(folder, SUMS), lines.join(""));
-}
-
 /** Writes SHA256SUMS for the named files in `folder`, and signs it with the private key. */
 export function signSums(folder: string, names: readonly string[], key: KeyObject): void {
-  writeSums(folder, names);
-  signListed(folder, key);
-}
+  const lines = [...names].sort().map((name) => `${sha256(join(folder, name))}  ${name}\n`);
+  const sums = Buffer.from(lines.join(""));
 
-/**
- * Checks the files in an existing SHA256SUMS, signs it with the private key, and returns the file names.
- *
- * @throws DeployError `RELEASE_NOT_SIGNED` if a file has changed
- */
-export function signListed(folder: string, key: KeyObject): readonly string[] {
-  const sums = readOf(folder, SUMS);
-  const names = unchangedFiles(folder, sums);
+  writeFileSync(join(folder, SUMS), sums);
   writeFileSync(join(folder, SIGNATURE), sign(null, sums, key));
-  return names;
 }
 
 /**

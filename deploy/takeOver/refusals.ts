@@ -6,7 +6,6 @@ import { CODES } from "../../agent/codes/codes.ts";
 import type { Config } from "../../agent/config/settings/schema.ts";
 import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntries.ts";
 import { DeployError } from "../deployError.ts";
-import { isEvaluationImage } from "../firstBoot/evaluationImage.ts";
 import { brokenLinkIn, isWithin, realPlace } from "./paths.ts";
 
 /** The gateway's present data folder, and the real path of the service's. */
@@ -88,10 +87,6 @@ function isCopiedFile(file: string, copy: string): boolean {
  */
 export function refuseUnseen(folders: readonly string[], root: string): void {
   const what = `the service in ${root} would not find the gateway`;
-  if (isEvaluationImage(root)) {
-    const why = "the evaluation image mounts its data partition over the service's folders";
-    throw new DeployError("TAKE_OVER_FILE", { what, why, next: USE_BACKUP });
-  }
   const broken = folders.map(brokenLinkIn).find((link) => link !== null);
   if (broken !== undefined) {
     const why = `${broken} is a link to a folder that does not exist here`;

@@ -2,20 +2,18 @@
  * Takes the Wi-Fi settings from the boot partition of a prepared card, once at every start. It stores a network before
  * it erases it from the card, and keeps it even if it does not work, because the router may be off or elsewhere.
  */
+import { pbkdf2Sync } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { WifiChoice } from "../../agent/core/installation/wifi.ts";
-import { findCardFile } from "../firstBoot/cardFile.ts";
-import { MAX_CARD_BYTES, readCardSettings, type WifiSettings } from "../firstBoot/cardSettings.ts";
-import { readCardText } from "../firstBoot/cardText.ts";
-import { textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
-import { readEntries } from "../firstBoot/entries.ts";
-import { BOOT, faultsOfFile, type Report } from "../firstBoot/firstBoot.ts";
-import { eraseFile } from "../firstBoot/imagerFiles.ts";
-import type { Fault, Refusal } from "../firstBoot/refusal.ts";
-import { SettingResults } from "../firstBoot/settingResults.ts";
-import { sortEntries } from "../firstBoot/sortedEntries.ts";
-import { wifiKey } from "../firstBoot/wifi.ts";
+import { faultsOfFile, findCardFile } from "../bootPartition/cardFile.ts";
+import { BOOT, type Report } from "../bootPartition/cardReport.ts";
+import { MAX_CARD_BYTES, readCardSettings, type WifiSettings } from "../bootPartition/cardSettings.ts";
+import { readCardText } from "../bootPartition/cardText.ts";
+import { textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
+import { eraseFile } from "../bootPartition/eraseFile.ts";
+import type { Fault } from "../bootPartition/refusal.ts";
+import { SettingResults } from "../bootPartition/settingResults.ts";
 import { type System, search } from "./adapter.ts";
 import { newProfile, switchTo } from "./changeNetwork.ts";
 import { NETWORK_CONFIG, networksIn } from "./networkConfig.ts";
@@ -26,6 +24,9 @@ import { CARD_REPORT, isCardRead, READABLE, updateState } from "./storedFiles.ts
 const INSTALLED = "var/lib/edso-card/installed";
 /** libexec/pi-wifi writes the same file. */
 const COUNTRY_FILE = "etc/modprobe.d/wifi-country.conf";
+/** @source IEEE 802.11-2020, J.4.1 */
+const KEY_ROUNDS = 4096;
+const KEY_BYTES = 32;
 const FORM = [
   "# To change the gateway's Wi-Fi, fill in both settings between the quotes, save this file, and start the gateway.",
   "# It stores the network, empties this file again, and writes the result to status.txt.",
@@ -48,7 +49,7 @@ export async function applyCardWifi(system: System): Promise<void> {
   const chosen: { path: string; name: string }[] = [];
   await work.guard(null, "edso.toml was not applied", () => takeSettingsFile(system, work, chosen));
 
-  const report: Report = { file: "edso.toml", applied: work.applied, refusals: work.refusals };
+  const report: Report = { applied: work.applied, refusals: work.refusals };
   writeWhole(join(root, CARD_REPORT), JSON.stringify(report), READABLE);
 
   for (const { path, name } of chosen) {
@@ -65,7 +66,7 @@ async function takeNetworkConfig(system: System, work: SettingResults): Promise<
   const { root, manager } = system;
   const path = join(root, BOOT, NETWORK_CONFIG);
   if (textIfAny(path, MAX_CARD_BYTES) === undefined) return undefined;
-  const networks = networksIn(readCardText(readFileSync(path)).text);
+  const networks = networksIn(readCardText(readFileSync(path)));
   const next = `fill in [wifi] in edso.toml, and delete ${NETWORK_CONFIG}`;
   if (networks === null) return { code: "CARD_SYNTAX", why: "it is not valid YAML", next };
   if (networks.length === 0) return undefined;
@@ -97,46 +98,19 @@ async function takeSettingsFile(
   const file = findCardFile(join(root, BOOT));
   if (file === undefined) return void writeWhole(join(root, BOOT, "edso.toml"), FORM, READABLE);
 
-  const { wifi, refusals } = readCardSettings(file.card.text);
-  const others = otherSettings(file.card.text);
-  const own = refusals.filter(({ line }) => !others.some((other) => other.line === line));
-  work.refusals.push(...faultsOfFile(file), ...own, ...others);
+  const { wifi, refusals } = readCardSettings(file.text);
+  work.refusals.push(...faultsOfFile(file), ...refusals);
 
   await work.try(wifi, `settings for Wi-Fi "${wifi?.value.ssid}"`, async (settings) => {
     const { ssid: name, password } = settings;
-    if (password.value.kind === "kept")
-      return {
-        code: "CARD_MISSING",
-        why: "**** is not a password",
-        next: "enter the password for this network",
-      };
-
     await search(system);
-    const profile = newProfile(root, {
-      name,
-      password: password.value.kind === "new" ? password.value.text : null,
-    });
+    const profile = newProfile(root, { name, password });
     chosen.push({ name, path: storeProfile(root, profile, "preferred") });
     await work.guard(null, "the country was not set", () => storeCountry(root, settings));
 
     eraseFile(join(root, BOOT, file.name), FORM);
     return undefined;
   });
-}
-
-/** The other settings of edso.toml are for the evaluation image. */
-function otherSettings(text: string): readonly Refusal[] {
-  const { tables, meters } = sortEntries(readEntries(text).entries);
-  const { wifi: _, ...others } = tables;
-  return [...Object.values(others), ...meters]
-    .flatMap((fields) => [...fields.values()])
-    .map(({ key, line }) => ({
-      line,
-      code: "CARD_NOT_APPLIED",
-      what: `${key} was not applied`,
-      why: "this gateway reads only [wifi] from edso.toml",
-      next: "remove the line, and use the web UI",
-    }));
 }
 
 /** The country decides the permitted channels, from the next start on. The kernel's command line takes precedence. */
@@ -154,5 +128,7 @@ function storeCountry(root: string, { country }: WifiSettings): Fault | undefine
 
 /** Imager writes the key that it has derived from the password, so compare those. */
 function keyOf({ name, password }: WifiChoice): string | null {
-  return password === null ? null : wifiKey(password, name);
+  if (password === null) return null;
+  if (/^[0-9a-fA-F]{64}$/.test(password)) return password.toLowerCase();
+  return pbkdf2Sync(password, name, KEY_ROUNDS, KEY_BYTES, "sha1").toString("hex");
 }

@@ -7,7 +7,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { WifiState } from "../../agent/core/installation/wifi.ts";
-import { isPreparedCard } from "../firstBoot/preparedCard.ts";
+import { isPreparedCard } from "../bootPartition/preparedCard.ts";
 import { connect, isHotspotOpen, isJoined, observe, type System, search, waitWhile } from "./adapter.ts";
 import { endInterruptedChange } from "./changeNetwork.ts";
 import { closeHotspot, hasVisitor, openHotspot, ownHotspot, removeHotspotSettings } from "./hotspot.ts";

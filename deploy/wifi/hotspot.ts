@@ -7,7 +7,7 @@ import {
   hotspotLine,
   readHotspot,
 } from "../../agent/core/installation/wifi.ts";
-import { textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
+import { textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
 import { observe, type System, waitWhile } from "./adapter.ts";
 import { newHotspot } from "./newHotspot.ts";
 import { HOTSPOT, writeHotspot } from "./profiles.ts";

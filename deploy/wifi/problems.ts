@@ -4,15 +4,15 @@
  */
 import { join } from "node:path";
 import { HOTSPOT_PAGE, readHotspot, type WifiCause } from "../../agent/core/installation/wifi.ts";
-import { textIfAny } from "../firstBoot/durableFile.ts";
-import type { NetworkFacts } from "../firstBoot/networkFacts.ts";
-import { CHECK_DHCP } from "../firstBoot/networkProblems.ts";
-import type { Problem } from "../firstBoot/refusal.ts";
+import { textIfAny } from "../bootPartition/durableFile.ts";
+import type { NetworkFacts } from "../bootPartition/networkFacts.ts";
+import type { Problem } from "../bootPartition/refusal.ts";
 import { knownProfiles, type Profile } from "./profiles.ts";
 import { HOTSPOT_SETTINGS, type KeptState, readState } from "./storedFiles.ts";
 
 type Explanation = { readonly why: string; readonly next?: string };
 
+const CHECK_DHCP = "check that the router's DHCP server is on, and that the router admits new devices";
 const NO_ADDRESS = "the gateway has no network address";
 const BY_CARD = "fill in [wifi] in edso.toml next to this file";
 const NOT_KNOWN: Explanation = {

@@ -8,7 +8,7 @@ import { randomUUID } from "node:crypto";
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { HOTSPOT_ADDRESS, type Hotspot, type WifiChoice } from "../../agent/core/installation/wifi.ts";
-import { syncFolder, textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
+import { syncFolder, textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
 
 /** A network that the gateway joins by itself. */
 export type Profile = WifiChoice & {

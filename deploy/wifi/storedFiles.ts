@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { WifiState } from "../../agent/core/installation/wifi.ts";
-import { textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
-import { isPreparedCard } from "../firstBoot/preparedCard.ts";
+import { textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
+import { isPreparedCard } from "../bootPartition/preparedCard.ts";
 
 /** This socket exists while the web UI can change the Wi-Fi. */
 export const REQUEST_SOCKET = "run/edso-wifi-request.sock";

@@ -5,24 +5,13 @@ import { readBillSettings } from "../../agent/config/policy/billSettings.ts";
 import { policyJsonSchema } from "../../agent/config/policy/policySchema.ts";
 import { environmentSettings } from "../../agent/config/settings/environment.ts";
 import { configJsonSchema } from "../../agent/config/settings/schema.ts";
-import { SETTINGS } from "../../deploy/firstBoot/sortedEntries.ts";
-import { baud, board, fuel, parity, role } from "../../deploy/firstBoot/values.ts";
+import { SETTINGS } from "../../deploy/bootPartition/cardSettings.ts";
 import { definitionJsonSchema } from "../../drivers/definition/schema.ts";
 import { ACTUATOR_DEFINITIONS, METER_KINDS } from "../../drivers/registry.ts";
-import { BOARDS } from "../../firmware-config/boards.ts";
-import { childPath, type Schema } from "./jsonSchema.ts";
+import type { Schema } from "./jsonSchema.ts";
 import { rejectingSchema } from "./rejectingSchema.ts";
 import { settingPhrases } from "./settingPhrases.ts";
 import type { Phrase, Surface } from "./surface.ts";
-
-/** The readers of edso.toml keep their choices private, so each reader is offered these values. */
-const CARD_CHOICES = [
-  ["line.board", board, BOARDS.map(({ id }) => id)],
-  ["line.baud", baud, ["300", "600", "1200", "2400", "4800", "9600", "19200", "38400", "57600", "115200"]],
-  ["line.parity", parity, ["none", "even", "odd"]],
-  ["meter.role", role, ["generation", "consumption", "grid"]],
-  ["meter.fuel", fuel, ["solar", "wind", "hydro", "biogas", "diesel", "battery"]],
-] as const;
 
 /**
  * Returns the phrases of every such file, and the identifiers of the built-in definitions that the files may name.
@@ -35,7 +24,7 @@ export async function filePhrases(directory: string): Promise<Surface> {
     ...settingPhrases(policyJsonSchema() as Schema, "a policy file"),
     ...settingPhrases(await billSchema(directory), "bill.yaml"),
     ...Object.fromEntries([
-      ...cardPhrases(),
+      ...SETTINGS.map((key): Phrase => [`setting wifi.${key} of edso.toml`, ""]),
       ...environmentSettings().map(({ variable, path }) => [`variable ${variable}`, path.join(".")]),
       ...METER_KINDS.map(({ id }) => [`definition ${id} of a meter`, ""]),
       ...ACTUATOR_DEFINITIONS.map(({ id }) => [`definition ${id} of an actuator`, ""]),
@@ -46,16 +35,4 @@ export async function filePhrases(directory: string): Promise<Surface> {
 async function billSchema(directory: string): Promise<Schema> {
   await writeFile(join(directory, "bill.yaml"), "[]\n");
   return (await rejectingSchema(() => readBillSettings(directory, {}))) ?? {};
-}
-
-function cardPhrases(): readonly Phrase[] {
-  const settings = Object.entries(SETTINGS).flatMap(([table, keys]) =>
-    keys.map((key): Phrase => [`setting ${childPath(table, key)} of edso.toml`, ""]),
-  );
-  const choices = CARD_CHOICES.flatMap(([path, read, offered]) =>
-    offered
-      .filter((choice) => "value" in read(choice))
-      .map((choice): Phrase => [`choice "${choice}" for ${path} of edso.toml`, ""]),
-  );
-  return [...settings, ...choices];
 }

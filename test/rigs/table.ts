@@ -231,13 +231,6 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "run", args: ["without S2"] },
   },
   {
-    name: "image",
-    description: "boots the SD card image in qemu and tests it",
-    module: "rigs/image/run.ts",
-    needs: ["root", "qemu-system-aarch64"],
-    short: { kind: "load" },
-  },
-  {
     name: "pi-os",
     description: "follows the Raspberry Pi guide in an arm64 guest, from a prepared card to an update",
     module: "rigs/piOs/run.ts",

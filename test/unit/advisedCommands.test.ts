@@ -14,7 +14,7 @@ const ROOT = resolve(import.meta.dirname, "../..");
 const SOURCES = /^(agent|deploy|drivers|firmware-config|systemd)\//;
 /** These run on a laptop or on a region's server, or only build the manual. */
 const ELSEWHERE =
-  /^(agent\/region|deploy\/(build|image|installer|region|release|sbom)|deploy\/(card|deb)(?=\/\w+\.ts$))\/|^(deploy\/install\.sh|firmware-config\/main\.ts)$/;
+  /^(agent\/region|deploy\/(build|installer|region|release|sbom)|deploy\/(card|deb)(?=\/\w+\.ts$))\/|^(deploy\/install\.sh|firmware-config\/main\.ts)$/;
 /** These messages say that their command belongs on the laptop that has the sources, or on a region's server. */
 const FOR_ANOTHER_COMPUTER =
   /^(npm (ping|start|run (card|docs|package|sign))\b|(sudo -u edso-region )?edso region\b)/;
@@ -125,7 +125,13 @@ test("every advised command exists on a prepared card", () => {
   );
   assert.equal([...new Set(faults)], [], "change the advice, or complete test/vectors/cardPrograms.ts");
 
-  for (const place of ["agent/codes/", "agent/cli/", "agent/ui/", "deploy/firstBoot/", "deploy/deb/files/"])
+  for (const place of [
+    "agent/codes/",
+    "agent/cli/",
+    "agent/ui/",
+    "deploy/bootPartition/",
+    "deploy/deb/files/",
+  ])
     assert.ok(
       advised.some(({ path }) => path.startsWith(place)),
       `no advice was found in ${place}`,

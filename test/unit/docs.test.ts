@@ -105,18 +105,7 @@ docs("pages and sources name npm scripts and rigs that exist", () => {
 });
 
 docs("the npm scripts that released manuals gave to users still exist", () => {
-  const released = [
-    "start",
-    "card",
-    "case-study",
-    "deb",
-    "docs",
-    "image",
-    "package",
-    "rig",
-    "sign",
-    "site:demo",
-  ];
+  const released = ["start", "card", "case-study", "deb", "docs", "package", "rig", "sign", "site:demo"];
   assert.equal(
     released.filter((script) => !SCRIPTS.includes(script)),
     [],

@@ -96,8 +96,7 @@ function sudoFaults(text: string): readonly string[] {
 }
 
 test("the manual runs sudo over SSH only in a terminal, and never advises removing its password", () => {
-  // The evaluation image has no passwords.
-  const checked = ["README.md", ...pages].filter((page) => !page.endsWith("evaluation-image.md"));
+  const checked = ["README.md", ...pages];
   const faults = checked.flatMap((page) => sudoFaults(read(page)));
   assert.equal(faults, []);
   for (const planted of [

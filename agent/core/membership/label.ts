@@ -32,7 +32,7 @@ export function labelOf(typed: string): string {
 const UNNAMED = /^(edso(-[0-9a-f]{4})?|raspberrypi|localhost)$/;
 
 /**
- * Suggests a name for a home from its gateway's host name, such as one set in edso.toml. The result is empty
+ * Suggests a name for a home from its gateway's host name, such as one set in Raspberry Pi Imager. The result is empty
  * for a default host name.
  */
 export function suggestedHome(hostname: string): string {

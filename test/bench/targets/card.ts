@@ -13,8 +13,7 @@ import { type Card, type Written, withCard, writeBack } from "./loopCard.ts";
 const STOP_MS = 30_000;
 const INTERVALS_A_DAY = 96;
 /**
- * The image's mount options. The journal commits five times as often here, so that each interval has its own commit.
- * @source deploy/image/initrd/init
+ * Mount options that spare an SD card. The journal commits five times as often here, so that each interval has its own commit.
  */
 const MOUNT_OPTIONS = "noatime,lazytime,commit=1";
 /** The size of the street, and the numbers of blocks for warming up and for measuring. */

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { gatewayFacts } from "../../../deploy/firstBoot/gatewayFacts.ts";
-import { statusText } from "../../../deploy/firstBoot/statusText.ts";
+import { gatewayFacts } from "../../../deploy/bootPartition/gatewayFacts.ts";
+import { statusText } from "../../../deploy/bootPartition/statusText.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { eventually } from "../../support/base/until.ts";
 import { AVAHI, type AvahiHost, avahiLanLack, withAvahiLan } from "../../support/network/avahiLan.ts";
@@ -28,7 +28,7 @@ function asGateway(host: AvahiHost, root: string, label: string) {
     status: async () => {
       writeFileSync(join(root, "etc/hostname"), await host.run("hostname"));
       const facts = await gatewayFacts(root, { addresses: [host.address], problems: [] });
-      return statusText({ file: "edso.toml", applied: [], refusals: [] }, facts);
+      return statusText({ applied: [], refusals: [] }, facts);
     },
   };
 }

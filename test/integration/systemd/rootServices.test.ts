@@ -10,7 +10,6 @@ import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts
 
 const REPOSITORY = fileURLToPath(new URL("../../../", import.meta.url));
 const SERVICES = [
-  "edso-firstboot",
   "edso-status",
   "edso-return",
   "edso-update",
@@ -22,13 +21,6 @@ const SERVICES = [
   "edso-pi-settings",
   "edso-wifi",
   "edso-wifi-request@",
-  "edso-host-keys",
-  "edso-grow-data",
-  "edso-compile",
-];
-const FOLDERS = [
-  "systemd",
-  ...["overlay", "card"].map((part) => `deploy/image/${part}/usr/lib/systemd/system`),
 ];
 /** `✗ RestrictAddressFamilies=~AF_UNIX  Service may …  0.1` */
 const OPEN = /^✗ (\w+)=/gm;
@@ -36,12 +28,11 @@ const OPEN = /^✗ (\w+)=/gm;
 /** Runs `use` on copies of the units whose programs exist on this machine. */
 async function withUnits(use: (folder: string) => Promise<void>): Promise<void> {
   await withTemporaryDirectory(async (folder) => {
-    for (const from of FOLDERS)
-      for (const name of await readdir(join(REPOSITORY, from))) {
-        if (!/\.(service|path|socket|timer)$/.test(name)) continue;
-        const text = await readFile(join(REPOSITORY, from, name), "utf8");
-        await writeFile(join(folder, name), text.replace(/^(Exec\w+=[-+]?)\/\S+/gm, `$1${process.execPath}`));
-      }
+    for (const name of await readdir(join(REPOSITORY, "systemd"))) {
+      if (!/\.(service|path|socket|timer)$/.test(name)) continue;
+      const text = await readFile(join(REPOSITORY, "systemd", name), "utf8");
+      await writeFile(join(folder, name), text.replace(/^(Exec\w+=[-+]?)\/\S+/gm, `$1${process.execPath}`));
+    }
     await use(folder);
   });
 }
@@ -57,7 +48,6 @@ test("systemd finds no fault in them", () =>
   withUnits(async (folder) => {
     const names = [
       ...SERVICES.map((name) => `${name}.service`),
-      "edso-firstboot.path",
       "edso-status.path",
       "edso.path",
       "edso-wifi.timer",

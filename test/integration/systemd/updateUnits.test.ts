@@ -17,7 +17,7 @@ const UNITS = [
   "edso-system-update.timer",
 ];
 /** Other units, which their own tests verify. */
-const ELSEWHERE = /edso(-page|-firstboot|-status)?\.service/;
+const ELSEWHERE = /edso(-page|-status)?\.service/;
 
 const test = suite("units of an update");
 

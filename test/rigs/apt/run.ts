@@ -12,7 +12,7 @@ import { type Ended, SystemCopy } from "../../integration/deploy/systemCopy.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { createArchiveKey, publish, withServedFolder } from "../../support/deploy/aptServer.ts";
 import { guideBlock } from "../../support/guides/guideCommands.ts";
-import { Notes } from "../image/notes.ts";
+import { Notes } from "../emulated/notes.ts";
 import { leftOut, positionalsOf, runRig, type Totals } from "../rig.ts";
 
 type Place = {

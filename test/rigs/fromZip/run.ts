@@ -8,12 +8,12 @@ import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import * as assert from "uvu/assert";
-import { debianPart } from "../../../deploy/image/debianPart.ts";
 import { runTool } from "../../../deploy/runTool.ts";
 import manifest from "../../../package.json" with { type: "json" };
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { guideBlock } from "../../support/guides/guideCommands.ts";
-import { Notes } from "../image/notes.ts";
+import { debianPart } from "../emulated/debianPart.ts";
+import { Notes } from "../emulated/notes.ts";
 import { positionalsOf, runRig, type Totals } from "../rig.ts";
 
 const ROOT = resolve(import.meta.dirname, "../../..");

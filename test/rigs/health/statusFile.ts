@@ -8,25 +8,24 @@ import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 
 const REPOSITORY = resolve(import.meta.dirname, "../../..");
-const PROGRAM = join(REPOSITORY, "dist/healthRigFirstBoot.js");
-/** The image rig tests the shipped service with its sandbox. */
+const PROGRAM = join(REPOSITORY, "dist/healthRigStatus.js");
+/** The rig `pi-os` tests the shipped service with its sandbox. */
 const SERVICE = `[Unit]
 DefaultDependencies=no
 StartLimitIntervalSec=0
 [Service]
 Type=oneshot
-ExecStart=${process.execPath} ${PROGRAM} status
+ExecStart=${process.execPath} ${PROGRAM}
 `;
 /** The manager gets a control group of its own, which is removed when it ends. */
 const MANAGER = `set -e
 root=$1 data=$2 group=/sys/fs/cgroup/edso-health-$$
 for folder in /run /boot /var/lib; do mount -t tmpfs none $folder; done
-mkdir -p /run/edso /run/edso-firstboot /run/systemd/system /run/user /boot/firmware /var/lib/edso
+mkdir -p /run/edso /run/systemd/system /run/user /boot/firmware /var/lib/edso
 mount --bind "$root/run/edso" /run/edso
 mount --bind "$root/boot" /boot/firmware
 mount --bind "$root/passwd" /etc/passwd
 mount --bind "$data" /var/lib/edso
-echo '{"file":null,"applied":[],"refusals":[]}' >/run/edso-firstboot/report.json
 mount -t cgroup2 none /sys/fs/cgroup
 mkdir $group
 export XDG_RUNTIME_DIR=/run/user SYSTEMD_UNIT_PATH=$root/units:
@@ -39,7 +38,7 @@ let built: Promise<unknown> | null = null;
 
 /** Prepares the folder `root`, and returns the command that keeps its status.txt current until SIGTERM. */
 export async function statusFileCommand(root: string, dataDirectory: string): Promise<readonly string[]> {
-  const build = ["build.js", "deploy/firstBoot/main.ts", PROGRAM];
+  const build = ["build.js", "deploy/bootPartition/main.ts", PROGRAM];
   built ??= promisify(execFile)(process.execPath, build, { cwd: REPOSITORY });
   await built;
   for (const folder of ["run/edso", "boot", "units"]) mkdirSync(join(root, folder), { recursive: true });

@@ -8,7 +8,7 @@ const run = promisify(execFile);
 const SCRIPT = join(import.meta.dirname, "homes.sh");
 /** These addresses look public but are not routed outside the lab. See `homes.sh`. */
 const NETWORK = "44.128";
-const FIREWALL = join(import.meta.dirname, "../../../deploy/image/overlay/etc/nftables.conf");
+const FIREWALL = join(import.meta.dirname, "firewall.nft");
 const OTHER_LAN = "192.168.178";
 const PORT = 4001;
 
@@ -44,7 +44,7 @@ export class Lab {
     return lab;
   }
 
-  /** Installs the firewall of the SD card image in every home. */
+  /** Installs a firewall in every home. */
   async raiseFirewalls(): Promise<void> {
     for (const index of this.#kinds.keys())
       await this.#script("run", String(index + 1), "nft", "-f", FIREWALL);

@@ -5,15 +5,15 @@
 import { mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
-import { type DebianPart, KERNEL } from "../../../deploy/image/recipe.ts";
 import { runTool } from "../../../deploy/runTool.ts";
 import { eventually } from "../../support/base/until.ts";
-import { lastLines } from "../image/console.ts";
-import { CONSOLE_SHELL, ConsoleGuest } from "../image/consoleGuest.ts";
-import { heldIn } from "../image/ledgerReadings.ts";
-import { householdMeter, leadToGuest, startMeters } from "../image/meterLine.ts";
-import type { Notes } from "../image/notes.ts";
-import { diskOf, packageRig, type Workbench } from "../image/packageRig.ts";
+import { lastLines } from "../emulated/console.ts";
+import { CONSOLE_SHELL, ConsoleGuest } from "../emulated/consoleGuest.ts";
+import { heldIn } from "../emulated/ledgerReadings.ts";
+import { householdMeter, leadToGuest, startMeters } from "../emulated/meterLine.ts";
+import type { Notes } from "../emulated/notes.ts";
+import { diskOf, packageRig, type Workbench } from "../emulated/packageRig.ts";
+import { type DebianPart, KERNEL } from "../emulated/recipe.ts";
 import { PLAIN_INIT, plainInit, writePlainInitrd } from "../piOs/plainInitrd.ts";
 import { runRig } from "../rig.ts";
 

@@ -12,10 +12,10 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
-import { debianPart, type PartStore } from "../../../deploy/image/debianPart.ts";
-import { KERNEL, SYSTEM } from "../../../deploy/image/recipe.ts";
 import { runTool } from "../../../deploy/runTool.ts";
-import type { BootFiles } from "../image/bootFiles.ts";
+import type { BootFiles } from "../emulated/bootFiles.ts";
+import { debianPart, type PartStore } from "../emulated/debianPart.ts";
+import { KERNEL, SYSTEM } from "../emulated/recipe.ts";
 import { RECIPE, resembleRaspberryPiOs } from "./guestSystem.ts";
 import { PLAIN_INIT, plainInit, writePlainInitrd } from "./plainInitrd.ts";
 

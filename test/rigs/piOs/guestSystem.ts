@@ -1,5 +1,5 @@
 /**
- * Turns the Debian base system of the SD card image into one that resembles Raspberry Pi OS Lite before its first
+ * Turns a Debian base system into one that resembles Raspberry Pi OS Lite before its first
  * start: cloud-init that reads the boot partition, NetworkManager, systemd-timesyncd, Avahi, a journal in memory, and
  * neither a user nor edso.
  *

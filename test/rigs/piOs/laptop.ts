@@ -8,9 +8,9 @@ import { runTool } from "../../../deploy/runTool.ts";
 import manifest from "../../../package.json" with { type: "json" };
 import { writeImagerCard } from "../../support/deploy/imagerCard.ts";
 import { guideBlock } from "../../support/guides/guideCommands.ts";
-import type { Card } from "../image/card.ts";
-import { HOST_ADDRESS } from "../image/network.ts";
-import type { SshKey } from "../image/shell.ts";
+import type { Card } from "../emulated/card.ts";
+import { HOST_ADDRESS } from "../emulated/network.ts";
+import type { SshKey } from "../emulated/shell.ts";
 import { HOST_NAME, PASSWORD } from "./guestSystem.ts";
 
 const GUIDE = "docs/guides/install.md";

@@ -1,6 +1,6 @@
 /** Checks that the sandboxed web UI can set the guest's clock through edso-clock.socket. */
 import * as assert from "uvu/assert";
-import type { Home } from "../image/home.ts";
+import type { Home } from "../emulated/home.ts";
 import type { Scene } from "./route.ts";
 
 const HOUR_MS = 3_600_000;

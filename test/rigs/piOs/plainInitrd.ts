@@ -1,12 +1,12 @@
 /** Writes an initrd that starts the system on an ordinary ext4 file system. */
 import { readFileSync, writeFileSync } from "node:fs";
-import { cpioArchive } from "../../../deploy/image/cpio.ts";
-import { type InitrdSource, writeInitrd } from "../../../deploy/image/initrd.ts";
+import { cpioArchive } from "../emulated/cpio.ts";
+import { type InitrdSource, writeInitrd } from "../emulated/initrd.ts";
 
 /** The kernel parameter that selects this initrd's init. */
 export const PLAIN_INIT = "rdinit=/plain-init";
 
-/** Returns the script that replaces the image's own init, which expects a read-only root and a data partition. */
+/** Returns the script that mounts `device` and starts its system. */
 export function plainInit(device: string): string {
   return `#!/bin/sh
 export PATH=/usr/bin:/usr/sbin
@@ -21,7 +21,7 @@ exec switch_root /whole /sbin/init
 `;
 }
 
-/** Writes the image's initrd to `path`, with `init` added to it. */
+/** Writes the initrd to `path`, with `init` added to it. */
 export async function writePlainInitrd(source: InitrdSource, init: string, path: string): Promise<void> {
   await writeInitrd(source, path);
   // The kernel unpacks one archive after another.

@@ -8,10 +8,10 @@ import { eventually } from "../../support/base/until.ts";
 import type { Tab } from "../../support/browser/chromium.ts";
 import type { HouseholdLine } from "../../support/devices/householdLine.ts";
 import { PROGRAM } from "../../support/processes/demoProcess.ts";
-import type { Home } from "../image/home.ts";
-import type { HostHome } from "../image/hostHome.ts";
-import { heldIn } from "../image/ledgerReadings.ts";
-import type { Notes } from "../image/notes.ts";
+import type { Home } from "../emulated/home.ts";
+import type { HostHome } from "../emulated/hostHome.ts";
+import { heldIn } from "../emulated/ledgerReadings.ts";
+import type { Notes } from "../emulated/notes.ts";
 import { HOST_NAME } from "./guestSystem.ts";
 import type { Label } from "./laptop.ts";
 

@@ -5,8 +5,8 @@ import * as assert from "uvu/assert";
 import { runTool } from "../../../deploy/runTool.ts";
 import { createArchiveKey, publish, withServedFolder } from "../../support/deploy/aptServer.ts";
 import { guideBlock } from "../../support/guides/guideCommands.ts";
-import { readPartitions } from "../image/card.ts";
-import { HOST_ADDRESS } from "../image/network.ts";
+import { readPartitions } from "../emulated/card.ts";
+import { HOST_ADDRESS } from "../emulated/network.ts";
 import { UPDATE_URL } from "./laptop.ts";
 import { type Scene, settles } from "./route.ts";
 

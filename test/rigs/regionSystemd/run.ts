@@ -18,7 +18,7 @@
 
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { Chromium } from "../../support/browser/chromium.ts";
-import { Notes } from "../image/notes.ts";
+import { Notes } from "../emulated/notes.ts";
 import { parseFlags, runRig, type Totals, whole } from "../rig.ts";
 import { WIZARD_INTERVAL_SECONDS } from "../shortenIntervals.ts";
 import { runInOwnNetwork } from "../systemd/preparation.ts";

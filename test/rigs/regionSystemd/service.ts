@@ -2,7 +2,7 @@
 import { appendFileSync, copyFileSync } from "node:fs";
 import * as assert from "uvu/assert";
 import { guideBlock } from "../../support/guides/guideCommands.ts";
-import type { Notes } from "../image/notes.ts";
+import type { Notes } from "../emulated/notes.ts";
 import type { Container } from "../systemd/container.ts";
 import { follow, type, withPackage } from "./guides.ts";
 import { FILES, type Network } from "./network.ts";

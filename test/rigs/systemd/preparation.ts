@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { rmSync, symlinkSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { debianPart } from "../../../deploy/image/debianPart.ts";
+import { debianPart } from "../emulated/debianPart.ts";
 
 export const BUILD = {
   architecture: process.arch === "arm64" ? "arm64" : "amd64",

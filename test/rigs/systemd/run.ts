@@ -9,7 +9,7 @@ import { buildDeb, bundlePrograms } from "../../../deploy/deb/buildDeb.ts";
 import { bundleDeb } from "../../../deploy/release/bundleDeb.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { Chromium } from "../../support/browser/chromium.ts";
-import { Notes } from "../image/notes.ts";
+import { Notes } from "../emulated/notes.ts";
 import { addPublicHost } from "../publicHost.ts";
 import { oneOf, parseFlags, runRig, type Totals } from "../rig.ts";
 import { FILES, Gateway, LATER_VERSION } from "./gateway.ts";

@@ -8,7 +8,7 @@ import * as assert from "uvu/assert";
 import { eventually } from "../../support/base/until.ts";
 import { MAIL_LOGIN, withMailServer } from "../../support/network/mailServer.ts";
 import { PASSWORD } from "../../support/web/accessWorld.ts";
-import type { Notes } from "../image/notes.ts";
+import type { Notes } from "../emulated/notes.ts";
 import { PUBLIC_HOST } from "../publicHost.ts";
 import { FILES, type Gateway, LATER_VERSION } from "./gateway.ts";
 

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { buildDeb, bundlePrograms } from "../../../deploy/deb/buildDeb.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
-import { Notes } from "../image/notes.ts";
+import { Notes } from "../emulated/notes.ts";
 import { FILES, Network } from "../regionSystemd/network.ts";
 import { parseFlags, runRig, type Totals } from "../rig.ts";
 import { BUILD, placeSystem, runInOwnNetwork } from "./preparation.ts";

@@ -4,10 +4,10 @@
  */
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { modulesFor } from "../../../deploy/image/kernelModules.ts";
 import { runTool } from "../../../deploy/runTool.ts";
-import { CONSOLE_SHELL, ConsoleGuest } from "../image/consoleGuest.ts";
-import { diskOf, type Workbench } from "../image/packageRig.ts";
+import { CONSOLE_SHELL, ConsoleGuest } from "../emulated/consoleGuest.ts";
+import { modulesFor } from "../emulated/kernelModules.ts";
+import { diskOf, type Workbench } from "../emulated/packageRig.ts";
 import { PLAIN_INIT, plainInit, writePlainInitrd } from "../piOs/plainInitrd.ts";
 import { WIFI_KERNEL } from "./guestParts.ts";
 

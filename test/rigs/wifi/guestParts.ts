@@ -1,5 +1,5 @@
 /** Lists the Debian packages of the guest that has simulated radios. */
-import { type DebianPart, KERNEL, SYSTEM } from "../../../deploy/image/recipe.ts";
+import { type DebianPart, KERNEL, SYSTEM } from "../emulated/recipe.ts";
 
 /** The gateway has what Raspberry Pi OS Lite uses for Wi-Fi. The other packages are for its routers and its phone. */
 export const WIFI_SYSTEM: DebianPart = {

@@ -2,7 +2,7 @@
 import * as assert from "uvu/assert";
 import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
 import { OFFLINE_SECONDS } from "../../../deploy/wifi/checkWifi.ts";
-import type { ConsoleGuest } from "../image/consoleGuest.ts";
+import type { ConsoleGuest } from "../emulated/consoleGuest.ts";
 
 export type Network = { readonly name: string; readonly password: string };
 export type Router = Network & {

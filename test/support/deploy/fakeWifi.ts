@@ -5,7 +5,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { networkFacts } from "../../../deploy/firstBoot/networkFacts.ts";
+import { networkFacts } from "../../../deploy/bootPartition/networkFacts.ts";
 import { answerRequest } from "../../../deploy/wifi/answerRequest.ts";
 import { applyCardWifi } from "../../../deploy/wifi/cardWifi.ts";
 import { checkWifi } from "../../../deploy/wifi/checkWifi.ts";

@@ -1,7 +1,7 @@
 /** Sets up a street of one gateway with a simulated meter, and removes it afterwards. */
 
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { householdMeter, startMeterOfOneSpeed } from "../../rigs/image/meterLine.ts";
+import { householdMeter, startMeterOfOneSpeed } from "../../rigs/emulated/meterLine.ts";
 import { waitLongerForMeters } from "../devices/steppedMeters.ts";
 import { buildProgram } from "./demoProcess.ts";
 import { type GatewayProcess, startGateway } from "./edsoProcess.ts";

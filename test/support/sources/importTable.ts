@@ -286,7 +286,7 @@ export const HOMES: readonly Home[] = [
   { library: /^nodemailer(\/|$)/, home: /^agent\/app\/accounts\/mail\/smtpSession\.ts$/ },
   { library: /^esbuild$/, home: /^deploy\/build\// },
   { library: /^modern-tar$/, home: /^deploy\/deb\// },
-  { library: /^smol-toml$/, home: /^deploy\/firstBoot\// },
+  { library: /^smol-toml$/, home: /^deploy\/bootPartition\// },
   { library: /^prom-client$/, home: /^agent\/(adapters\/metrics|region)\// },
   { library: /^mqtt$/, home: /^agent\/adapters\/homeAssistant\// },
   { library: /^pino$/, home: /^agent\/adapters\/log\// },
@@ -456,7 +456,7 @@ export const LAYERS: readonly RegExp[] = [
   /^drivers\/(line|registry|inverters|driverError|configuredActuators|configuredDispatchables)\.ts$/,
   /^drivers\/(definition|definitions|reading|actuator|commissioning|modbus|mbus|http|telegram|simulator)\//,
   /^deploy\/((deployError|runTool)\.ts|install\.sh)$/,
-  /^deploy\/(access|build|card|deb|installer|launch|monitoring|region|release|sbom|takeOver|image|firstBoot|update|wifi)\//,
+  /^deploy\/(access|build|card|deb|installer|launch|monitoring|region|release|sbom|takeOver|bootPartition|update|wifi)\//,
   /^test\/(run\.ts|architecture\.test\.ts|tsconfig\.json)$/,
   /^test\/(unit|vectors|contract|integration|e2e|released|rigs|case-study|bench|support)\//,
 ];

@@ -7,7 +7,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DeployError, type DeployErrorCode } from "../../../deploy/deployError.ts";
 import { releaseKey } from "../../../deploy/release/releaseKey.ts";
-import { signListed, signSums, verifySums, writeSums } from "../../../deploy/release/signedSums.ts";
+import { signSums, verifySums } from "../../../deploy/release/signedSums.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const NAMES = ["b.deb", "a.deb"];
@@ -39,20 +39,6 @@ test("is accepted by us, by sha256sum and by openssl", () =>
     execFileSync("sha256sum", ["--check", "--strict", "--quiet", "SHA256SUMS"], { cwd: folder });
     const check = "pkeyutl -verify -rawin -pubin -inkey public.pem -in SHA256SUMS -sigfile SHA256SUMS.sig";
     execFileSync("openssl", check.split(" "), { cwd: folder });
-  }));
-
-test("an image is signed as it was built, and not once it has changed", () =>
-  withTemporaryDirectory(async (folder) => {
-    const { privateKey, publicKey } = generateKeyPairSync("ed25519");
-    writeFileSync(join(folder, "card.img.zst"), "image");
-    writeSums(folder, ["card.img.zst"]);
-    signListed(folder, privateKey);
-    assert.equal(verifySums(folder, publicKey), ["card.img.zst"]);
-    appendFileSync(join(folder, "card.img.zst"), "x");
-    assert.is(
-      codeOf(() => signListed(folder, privateKey)),
-      "RELEASE_NOT_SIGNED",
-    );
   }));
 
 const DAMAGES: Readonly<Record<string, (folder: string) => void>> = {

@@ -9,7 +9,7 @@ import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts
 const INSTALL = "[Install]\nWantedBy=multi-user.target\n";
 const FILES: Readonly<Record<string, string>> = {
   "systemd/edso.service": `[Service]\nType=notify\n${INSTALL}`,
-  "systemd/edso-firstboot.service": `[Service]\nType=oneshot\n${INSTALL}`,
+  "systemd/edso-access.service": `[Service]\nType=oneshot\n${INSTALL}`,
   "systemd/edso-page.service": `[Service]\nType=exec\n${INSTALL}`,
   "systemd/edso-return.service": `[Service]\nType=oneshot\n${INSTALL}`,
   "systemd/README.md": "",
@@ -31,7 +31,7 @@ test("are installed at their paths, with the Raspberry Pi's settings where they 
     assert.equal(
       systemFiles(root).map(({ to }) => to),
       [
-        "usr/lib/systemd/system/edso-firstboot.service",
+        "usr/lib/systemd/system/edso-access.service",
         "usr/lib/systemd/system/edso-page.service",
         "usr/lib/systemd/system/edso-return.service",
         "usr/lib/systemd/system/edso.service",
@@ -42,7 +42,7 @@ test("are installed at their paths, with the Raspberry Pi's settings where they 
     );
     assert.equal(settingsOf(root), ["systemd/system.conf.d/30-edso-watchdog.conf"]);
     assert.equal(unitsOf(root), {
-      all: ["edso-firstboot.service", "edso-page.service", "edso-return.service", "edso.service"],
+      all: ["edso-access.service", "edso-page.service", "edso-return.service", "edso.service"],
       enabled: ["edso-return.service", "edso.service"],
       started: ["edso.service"],
       web: ["edso-page.service"],

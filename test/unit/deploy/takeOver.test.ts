@@ -212,12 +212,6 @@ else {
         assert.equal(readdirSync(join(places.root, "etc")), ["passwd"]);
       }));
 
-  test("refuses the evaluation image, whose data partition would hide the keys", () =>
-    withGateway(async (places) => {
-      mkdirSync(join(places.root, "usr/lib/edso-image"), { recursive: true });
-      assert.is(await refusalOf(places), "TAKE_OVER_FILE");
-    }));
-
   test("does not delete a gateway that is in the place of its own copy", () =>
     withGateway(async (places) => {
       const folder = `${places.state}.taking-over`;

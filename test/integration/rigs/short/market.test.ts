@@ -50,7 +50,6 @@ testShortRuns([
     prepare: (directory) => writeFile(join(directory, "codes"), Object.keys(CODES).join("\n")),
   },
   { rig: "spin", does: "finds the fork that a missing rule allows", prints: [/ fork +fork +ok$/m] },
-  { rig: "image", does: "loads and prints its usage", prints: [/^npm run rig -- image \[boot\]/] },
   { rig: "pi-os", does: "loads and prints its usage", prints: [/^npm run rig -- pi-os$/m] },
   { rig: "pi-5", does: "loads and prints its usage", prints: [/^npm run rig -- pi-5$/m] },
   { rig: "systemd", does: "loads and prints its usage", prints: [/^npm run rig -- systemd/m] },

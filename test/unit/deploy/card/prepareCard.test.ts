@@ -183,7 +183,7 @@ const REFUSED = {
     (card) => [card.prepare(), card.write("status.html", "")],
     /^CARD_IN_USE/,
   ],
-  "the evaluation image": [
+  "a gateway with another system": [
     (card) => [started(card), card.remove("issue.txt"), card.write("edso.toml", "")],
     /^CARD_IN_USE.*already holds/,
   ],

@@ -3,7 +3,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { earlierReport } from "../../../../deploy/firstBoot/earlierReport.ts";
+import { readCardReport } from "../../../../deploy/bootPartition/cardReport.ts";
 import { type FakeWifi, withFakeWifi } from "../../../support/deploy/fakeWifi.ts";
 
 const TOML = "boot/firmware/edso.toml";
@@ -14,7 +14,7 @@ const KEY = "f42c6fc52df0ebef9ebb4b90b38a5f902e83fe1b135a70e23aed762e9710a12e";
 const imagerText = (name: string, settings: string) =>
   `network:\n  version: 2\n  wifis:\n    wlan0:\n      dhcp4: true\n      access-points:\n        "${name}":\n          ${settings}\n`;
 const refusalsOf = ({ system }: FakeWifi) =>
-  earlierReport(system.root)
+  readCardReport(system.root)
     .refusals.map(({ what, why }) => `${what}: ${why}`)
     .join("\n");
 
@@ -65,7 +65,6 @@ test("a network whose router is off is kept, and joined later", () =>
 const REPORTED = [
   [TOML, 'ssid = "Home"\npassword = "short"', "8 to 63 characters"],
   [TOML, 'ssid = "Home"', "the password is missing"],
-  [TOML, 'ssid = "Home"\npassword = "****"', "is not a password"],
   [TOML, 'timezone = "Europe/Vienna"', "timezone was not applied: this gateway reads only [wifi]"],
   [CONFIG, "network: [", "not valid YAML"],
   [

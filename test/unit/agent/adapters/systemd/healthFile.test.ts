@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { keepHealthFile } from "../../../../../agent/adapters/systemd/healthFile.ts";
-import { agentProblems } from "../../../../../deploy/firstBoot/agentProblems.ts";
+import { agentProblems } from "../../../../../deploy/bootPartition/agentProblems.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import { eventLog } from "../../../../support/fakes/eventLog.ts";
 import { healthWith, statusAt } from "../../../../support/fakes/fakeAgentView.ts";
