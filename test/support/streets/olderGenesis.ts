@@ -1,8 +1,8 @@
 /** Gives a new genesis an older protocol version. No command creates such a street, but stored ones must go on. */
 import { readFile, writeFile } from "node:fs/promises";
+import { openSigner } from "../../../agent/adapters/signer/fileSigner.ts";
 import { loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { signPolicy } from "../../../agent/app/prices/signPolicy.ts";
-import { identityOf } from "../../../agent/composition/identity.ts";
 import { contractsOf, SINCE } from "../../../agent/core/membership/contracts.ts";
 import { encodeGenesis, genesisSignBytes } from "../../../agent/core/membership/genesis.ts";
 import type { Policy } from "../../../agent/core/membership/policy.ts";
@@ -16,7 +16,7 @@ import { readGenesis } from "../../../agent/core/membership/readGenesis.ts";
 export async function lowerProtocolVersion(file: string, adminKeys: string, version: number): Promise<void> {
   const read = readGenesis(await readFile(file), () => true);
   if (read.kind !== "accept") throw new Error(`${file}: ${read.code}`);
-  const admin = await identityOf(await loadKeys(adminKeys));
+  const admin = openSigner((await loadKeys(adminKeys)).ledger);
 
   const policies = read.value.body.policies.map(({ policy }) => signPolicy(admin, fitted(policy, version)));
   const body = { ...read.value.body, contracts: contractsOf(version), policies: await Promise.all(policies) };
