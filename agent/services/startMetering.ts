@@ -8,6 +8,8 @@ import { onceAdmitted } from "./duties/onceAdmitted.ts";
 import { CounterChecks } from "./metering/counterChecks.ts";
 import { createMetering } from "./metering/createMetering.ts";
 import { followMeters } from "./metering/followMeters.ts";
+import { followClock } from "./metering/futureReadings.ts";
+import { watchGaps } from "./metering/gapWatch.ts";
 import { LateReadings } from "./metering/lateReadings.ts";
 import { LinePoll } from "./metering/linePoll.ts";
 import type { MeteringService } from "./metering/metering.ts";
@@ -68,10 +70,17 @@ export function startMetering(modules: SharedServices, parts: MeteringParts, clo
   const late = new LateReadings({
     ...own,
     storedBaselineOf: (member) => modules.baselineOf?.(member.id === self ? enrolled : member),
-    countedBoundaryOf: (id) =>
-      (id === self ? metering : points.metered.get(id)?.metering)?.countedBoundary() ?? null,
+    meteringOf: (id) => (id === self ? metering : points.metered.get(id)?.metering),
   });
-  closers.push(async () => late.stop());
+
+  // Future readings are withdrawn before the others are offered.
+  const stopClock = followClock(own);
+  const stopGaps = watchGaps(own);
+  closers.push(
+    async () => stopClock(),
+    async () => stopGaps(),
+    async () => late.stop(),
+  );
   late.start();
   if (profile !== null) {
     closers.push(() => profile.stop());

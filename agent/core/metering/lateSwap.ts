@@ -1,26 +1,29 @@
 /**
- * Handles a meter swap that is reported after the new meter has started counting. Replacing a meter that has
- * no serial number looks like a reset, so the registers in such a report belong to that reset and not to the
- * current interval.
+ * Handles a meter swap that is reported after the new meter has started counting.
  *
- * @source docs/reference/protocol/late-energy.md, "Meter swaps"
+ * Until the report, a new meter whose serial number cannot be read looks like a reset. The reset ends a gap without
+ * final registers, so nothing can settle that gap. The report is therefore placed in that gap instead of the current
+ * interval. Once it is on the ledger, a catch-up reading settles the gap up to the registers of the new baseline.
+ *
+ * @source docs/reference/protocol/late-energy.md, "Swaps that are reported late"
  */
-import { type IntervalIndex, wh } from "../units.ts";
+import type { RosterMember } from "../membership/roster.ts";
+import { type IntervalIndex, type Wh, wh } from "../units.ts";
 import type { Counter } from "./counterWatch.ts";
 import type { Coverage, Gap } from "./coverage.ts";
-import { hasFallen, NOT_READ, type Registers } from "./energy.ts";
+import { hasFallen, type Registers } from "./energy.ts";
 import { isNeverRead } from "./generatorBase.ts";
 import type { WatchTerms } from "./observations.ts";
-import type { CatchUpToSign } from "./pendingCatchUps.ts";
+import { type CatchUpToSign, catchUpOf } from "./pendingCatchUps.ts";
+import type { CountedBoundary } from "./periodicCounters.ts";
+import type { BoundaryTerms } from "./statedBoundary.ts";
 import type { MeterSwap } from "./swap.ts";
-
-/** A boundary at which a new baseline started, with every meter's registers there. */
-export type NewBase = { readonly boundary: IntervalIndex; readonly counters: readonly (Counter | null)[] };
 
 /** What a running gateway knows about its counters. */
 export type CounterHistory = {
   readonly counters: readonly (Counter | null)[];
-  readonly newBase: NewBase | null;
+  /** The boundaries at which new baselines started, with every meter's registers there. */
+  readonly resets: readonly CountedBoundary[];
 };
 
 /** A swap as the installer reports it. */
@@ -29,8 +32,8 @@ export type ReportedSwap = Omit<MeterSwap, "interval">;
 /** What the gateway signs for a reported swap. */
 export type PlacedSwap = {
   readonly swap: ReportedSwap;
-  /** The catch-up reading for the gap before the reset, if that can still be settled. */
-  readonly catchUp: CatchUpToSign | null;
+  /** The closed interval to which the swap belongs, or null if it belongs to the current one. */
+  readonly doneIn: IntervalIndex | null;
 };
 
 /**
@@ -47,29 +50,20 @@ export function placeSwap(
   known: CounterHistory & WatchTerms,
 ): PlacedSwap | null {
   const { meter, oldEnd, newStart } = reported;
-  const counter = known.counters[meter];
+  const gap = gapsBeforeResets(coverage, nextInterval).findLast((one) => wasDoneIn(one, reported, known));
+  if (gap !== undefined) return { swap: reported, doneIn: gap.to };
 
   // Leave these cases to the ledger. It rejects a wrong number of registers, and it knows a meter that this
   // process has not read.
+  const counter = known.counters[meter];
   if (!counter || [oldEnd, newStart].some(({ length }) => length !== counter.registers.length))
-    return { swap: reported, catchUp: null };
+    return { swap: reported, doneIn: null };
   if (isNeverRead(counter.registers))
-    return { swap: { ...reported, oldEnd: counter.registers }, catchUp: null };
-
-  // A swap is often reported after the new meter has begun to count. The gateway has then seen a reset, and the swap
-  // supplies the energy of that gap.
-  const gap = gapsBeforeResets(coverage, nextInterval).findLast((one) =>
-    wasDoneIn(one, reported, counter, known),
-  );
-  if (gap !== undefined) {
-    // The new meter is already being counted, so only the serial number changes now.
-    const swap = { meter, oldEnd: counter.registers, newStart: counter.registers };
-    return { swap, catchUp: catchUpAcross(gap, reported, known.newBase) };
-  }
+    return { swap: { ...reported, oldEnd: counter.registers }, doneIn: null };
 
   // Otherwise the swap is still to come, and a mistyped final reading must not be settled as energy.
   const mostWh = known.believedWh * BigInt(Math.max(1, known.boundary - counter.at));
-  return risesBeyond(counter.registers, oldEnd, mostWh) ? null : { swap: reported, catchUp: null };
+  return risesBeyond(counter.registers, oldEnd, mostWh) ? null : { swap: reported, doneIn: null };
 }
 
 /**
@@ -81,41 +75,60 @@ export function gapsBeforeResets({ gaps }: Coverage, nextInterval: IntervalIndex
   return gaps.filter((gap) => gap.before !== null && gap.after === null && gap.to < nextInterval - 1);
 }
 
+/** Returns the new baseline that follows a gap. The interval of the reset lies between them. */
+export function resetAfter(
+  gap: Pick<Gap, "to">,
+  resets: readonly CountedBoundary[],
+): CountedBoundary | undefined {
+  return resets.find(({ boundary }) => boundary === gap.to + 2);
+}
+
 /**
- * Returns true if the swap happened in this gap: the old meter continues from the start of the gap, and the
- * current counter continues from the new meter's start.
+ * Returns the catch-up reading for a gap before a reset, once the swaps in it explain that reset. It includes the
+ * energy of the reset's interval, whose own reading states none.
  */
-function wasDoneIn(
+export function catchUpAcrossReset(
   gap: Gap,
-  { meter, oldEnd, newStart }: ReportedSwap,
-  now: Counter,
-  terms: WatchTerms,
-): boolean {
-  const continues = (start: Registers, end: Registers, intervals: number) =>
-    !hasFallen({ start, end }) && !risesBeyond(start, end, terms.believedWh * BigInt(intervals));
-  const before = gap.before?.registers[meter] ?? [];
-  return (
-    gap.swaps.length === 0 &&
-    continues(before, oldEnd, gap.to - gap.from + 2) &&
-    continues(newStart, now.registers, terms.boundary - gap.from) &&
-    !continues(before, now.registers, terms.boundary - gap.from)
+  resets: readonly CountedBoundary[],
+  member: RosterMember,
+  { believedWh, followsGrid }: Pick<BoundaryTerms, "believedWh" | "followsGrid">,
+): readonly CatchUpToSign[] {
+  const reset = resetAfter(gap, resets);
+  if (reset === undefined || gap.swaps.length === 0) return [];
+
+  // A second meter may have been replaced too, and its jump is no energy.
+  const after = { registers: reset.registers, carry: wh(0n) };
+  const mostWh = believedWh * BigInt(reset.boundary - gap.from);
+  return catchUpOf({ ...gap, after }, member, followsGrid ? { believedWh } : null).filter(({ content }) =>
+    content.meters.every(({ start, end }) => !risesBeyond(start, end, mostWh)),
   );
 }
 
 /**
- * Builds the catch-up reading for the gap. It includes the energy of the reset's interval, whose own reading
- * states none.
+ * Returns true if the swap happened in this gap: the old meter continues from the start of the gap, and the
+ * registers after the reset continue only from the new meter's start.
  */
-function catchUpAcross(gap: Gap, swap: ReportedSwap, base: NewBase | null): CatchUpToSign | null {
-  if (gap.before === null || base?.boundary !== gap.to + 2) return null;
-  const meters = gap.before.registers.map((start, meter) => {
-    const shown = base.counters[meter]?.registers ?? [];
-    const counted = (place: number) => (swap.oldEnd[place] ?? 0n) - (swap.newStart[place] ?? 0n);
-    const end = meter === swap.meter ? shown.map((value, place) => wh(value + counted(place))) : shown;
-    return { meter, start, end, resolutionMilliWh: NOT_READ };
-  });
-  const isKnown = meters.every(({ start, end }) => end.length === start.length && !hasFallen({ start, end }));
-  return isKnown ? { interval: gap.to, content: { kind: "spanning", from: gap.from, meters } } : null;
+function wasDoneIn(
+  gap: Gap,
+  { meter, oldEnd, newStart }: ReportedSwap,
+  { counters, resets, boundary, believedWh }: CounterHistory & WatchTerms,
+): boolean {
+  // Without the registers of the reset, the current ones must do, although any jump becomes plausible with time.
+  const reset = resetAfter(gap, resets);
+  const shown = (reset === undefined ? counters[meter]?.registers : reset.registers[meter]) ?? [];
+  const mostWh = (until: number) => wh(believedWh * BigInt(until - gap.from));
+
+  const before = gap.before?.registers[meter] ?? [];
+  return (
+    gap.swaps.every((swap) => swap.meter !== meter) &&
+    continues(before, oldEnd, mostWh(gap.to + 2)) &&
+    continues(newStart, shown, mostWh(reset?.boundary ?? boundary)) &&
+    !continues(before, shown, mostWh(reset?.boundary ?? boundary))
+  );
+}
+
+function continues(start: Registers, end: Registers, mostWh: Wh): boolean {
+  return start.length === end.length && !hasFallen({ start, end }) && !risesBeyond(start, end, mostWh);
 }
 
 function risesBeyond(start: Registers, end: Registers, mostWh: bigint): boolean {

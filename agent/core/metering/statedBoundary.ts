@@ -6,7 +6,7 @@
  * @source docs/reference/protocol/late-energy.md, "Unread generators"
  */
 import { least } from "../integers.ts";
-import { type IntervalIndex, wh } from "../units.ts";
+import { type IntervalIndex, intervalIndex, wh } from "../units.ts";
 import { type Counter, checkCounter } from "./counterWatch.ts";
 import type { Coverage } from "./coverage.ts";
 import { hasFallen, NOT_READ, type Registers, unmeteredExport } from "./energy.ts";
@@ -14,6 +14,7 @@ import { isNeverRead, NEVER_READ } from "./generatorBase.ts";
 import { boundaryToleranceMs, intervalStartMs } from "./interval.ts";
 import type { BoundaryMeter, BoundarySample, SampledMeter } from "./intervalContent.ts";
 import type { WatchTerms } from "./observations.ts";
+import type { CountedBoundary } from "./periodicCounters.ts";
 import type { Reading } from "./reading.ts";
 
 /** What is known about each meter, in enrolment order. */
@@ -100,6 +101,20 @@ export function recalledCounters(
     registers: swaps.findLast(({ meter }) => meter === place)?.newStart ?? last,
     at,
   }));
+}
+
+/** Returns the boundary at which the last reading with energy ends. The arguments are as for {@link recalledCounters}. */
+export function lastStated(
+  coverage: Coverage,
+  nextInterval: IntervalIndex,
+  pending: readonly Reading[],
+): CountedBoundary {
+  const settledUntil = coverage.gaps.find(({ to }) => to === nextInterval - 1)?.from ?? nextInterval;
+  const ends = pending.flatMap(({ content, interval }) => (content.kind === "measured" ? interval + 1 : []));
+  return {
+    boundary: intervalIndex(Math.max(settledUntil, ...ends)),
+    registers: recalledCounters(coverage, nextInterval, pending).map((one) => one?.registers ?? []),
+  };
 }
 
 function statedMeter(

@@ -1,6 +1,7 @@
 /**
  * Reports a meter swap to the ledger. The swap is assigned to the current interval, whose reading is marked
- * accordingly. A swap that the ledger would reject is refused before it is signed.
+ * accordingly, or to the gap before the reset that it explains. A swap that the ledger would reject is refused before
+ * it is signed.
  */
 
 import type { SwapRequest } from "../../api/governance.ts";
@@ -32,7 +33,7 @@ export type SwapStatementRefusal = SwapEffectRefusal | "SWAP_NOT_NOW";
 /** The part of the metering service that a swap needs. */
 export type SwappedMetering = Pick<
   MeteringService,
-  "beginSwap" | "forgetSwap" | "counterHistory" | "signCatchUp" | "isResetWaiting"
+  "beginSwap" | "announce" | "forgetSwap" | "forgetLoss" | "counterHistory" | "isResetWaiting"
 >;
 
 /** The dependencies of {@link swapMeter}. */
@@ -78,22 +79,25 @@ export async function swapMeter(
   const { coverage } = ledger.state.members.get(self) ?? NEW_MEMBER;
   const history = metering.counterHistory();
   const placed = placeSwap(reported, coverage, ledger.state.nextInterval, history);
-  const { swap, catchUp } = placed ?? { swap: reported, catchUp: null };
-  if (isBelowOpenGap(swap, coverage, history)) return reject("SWAP_BELOW_LAST", request.oldSerial);
-  const interval = metering.beginSwap(meter, request.newSerial, swap.newStart);
+  const { swap, doneIn } = placed ?? { swap: reported, doneIn: null };
+  if (doneIn === null && isBelowOpenGap(swap, coverage, history))
+    return reject("SWAP_BELOW_LAST", request.oldSerial);
+
+  if (doneIn !== null) metering.announce(meter, request.newSerial);
+  const interval = doneIn ?? metering.beginSwap(meter, request.newSerial, swap.newStart);
   const stated = { swap: { ...swap, interval }, ...serials };
   const verdict = applyMeterSwap(ledger.next, ledger.state, self, stated);
   if (verdict.kind !== "accept" || placed === null) {
-    metering.forgetSwap(interval);
+    metering.forgetSwap(stated.swap);
     return verdict.kind === "accept"
       ? reject("SWAP_RANGE", FAR_ABOVE)
       : refusalWithPlainNames(genesis, verdict);
   }
   const signed = await submit({ kind: "meter-swap", ...stated }).catch((error: unknown) => {
-    metering.forgetSwap(interval);
+    metering.forgetSwap(stated.swap);
     throw error;
   });
-  if (catchUp !== null) await metering.signCatchUp(catchUp);
+  if (doneIn !== null) await metering.forgetLoss(stated.swap);
   return accept(signed);
 }
 

@@ -1,8 +1,9 @@
-/** Turns the mismatches between a meter's counters and its power into faults. */
+/** Turns the mismatches between a meter's counters and its power, and the dropped gaps, into faults. */
 import { MAIN_NAME } from "../../core/membership/meteringPoints.ts";
 import { type CounterMismatch, isAmount } from "../../core/metering/counterMismatch.ts";
 import { RECENT_LOSS_MS, sumOfMismatches } from "../../core/metering/uncountedEnergy.ts";
 import type { UnchangedMeter } from "../metering/meterRecords.ts";
+import type { DroppedGap } from "../metering/storedMeterRecords.ts";
 import { type FoundFault, fault, sentence } from "./fault.ts";
 
 /** Returns one fault for each meter and cause, of the mismatches that last and of the recent amounts of energy. */
@@ -17,6 +18,26 @@ export function counterFaults(mismatches: readonly CounterMismatch[], nowMs: num
     sums.set(key, earlier ? sumOfMismatches(earlier, mismatch) : mismatch);
   }
   return [...sums.values()].map((one) => counterFault(one, nowMs));
+}
+
+/** Returns one fault for the home and for each metering point of which the ledger has recently dropped gaps. */
+export function droppedGapFaults(
+  dropped: readonly DroppedGap[],
+  intervalMs: number,
+  nowMs: number,
+): readonly FoundFault[] {
+  const recent = dropped.filter(({ noticedAtMs }) => nowMs - noticedAtMs < RECENT_LOSS_MS);
+  const utc = (interval: number) =>
+    `${new Date(interval * intervalMs).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+
+  return [...new Set(recent.map(({ point }) => point))].map((point) => {
+    const own = recent.filter((gap) => gap.point === point);
+    const from = utc(Math.min(...own.map((gap) => gap.from)));
+    const until = utc(Math.max(...own.map((gap) => gap.to)) + 1);
+    const gaps = own.length === 1 ? "a gap" : `${own.length} gaps`;
+    const says = `The ledger has dropped ${gaps} in the readings of ${point ?? "this home"} between ${from} and ${until}, so that energy was not settled.`;
+    return fault("METER_GAP_DROPPED", "warning", { subject: point, says });
+  });
 }
 
 /** Returns a note and no warning, because an empty flat or snow on the panels looks the same. */

@@ -1,6 +1,7 @@
 /**
  * Stores the first registers of this gateway's members until a reading states them. Until then, neither the ledger
- * nor the outbox has registers from which the energy of an interruption could be counted.
+ * nor the outbox has registers from which the energy of an interruption could be counted. It also stores the first
+ * registers after each recent reset, at which a swap that is reported late ends its catch-up reading.
  *
  * @source docs/reference/protocol/late-energy.md, "A gap without a start boundary"
  */
@@ -20,12 +21,17 @@ export type OwnBaseline = {
   readonly get: () => CountedBoundary | null;
   /** Stores the baseline, or deletes it if it is null. */
   readonly set: (baseline: CountedBoundary | null) => Promise<void>;
+  /** Returns the registers after the member's recent resets, oldest first. */
+  readonly resets: () => readonly CountedBoundary[];
+  readonly setResets: (resets: readonly CountedBoundary[]) => Promise<void>;
 };
 
 /** Returns a member's baseline. One that was read from other meters does not count. */
 export type BaselineOf = (member: Pick<RosterMember, "id" | "meters">) => OwnBaseline;
 
-const FILE = list(tuple(text(128), text(64), interval, list(list(energy, 2), MAX_METERS)), MAX_MEMBERS);
+/** Each member can have a baseline, and the other rows are for resets. The oldest rows are dropped first. */
+const MAX_ROWS = 2 * MAX_MEMBERS;
+const FILE = list(tuple(text(128), text(64), interval, list(list(energy, 2), MAX_METERS)), MAX_ROWS);
 
 /** Reads the stored baselines. A damaged file counts as empty, and a failed write is only logged. */
 export async function openBaselines(store: CounterSeriesStore, logger: Logger): Promise<BaselineOf> {
@@ -42,19 +48,30 @@ export async function openBaselines(store: CounterSeriesStore, logger: Logger): 
     await store.keep(encode(rows)).catch((error: unknown) => logger.error("meter.baseline-not-kept", error));
   };
 
+  const get = (id: string, key: string): readonly CountedBoundary[] =>
+    rows
+      .filter((row) => row[0] === id && row[1] === key)
+      .map((row) => ({ boundary: row[2], registers: row[3] }));
+
   return ({ id, meters }) => {
-    // A baseline applies only to the meters from which it was read.
-    const metersHash = hashOf(encode(meters.map(({ role, serial }) => [role, serial])));
+    // Registers apply only to the meters from which they were read. The key also tells the two kinds of row apart.
+    const listed = meters.map(({ role, serial }) => [role, serial]);
+    const baselineKey = hashOf(encode(listed));
+    const resetKey = hashOf(encode(["reset", listed]));
+
+    const keep = (baselines: readonly CountedBoundary[], resets: readonly CountedBoundary[]) => {
+      const rowsOf = (key: string, all: readonly CountedBoundary[]): typeof rows =>
+        all.map(({ boundary, registers }) => [id, key, boundary, registers]);
+      const others = rows.filter(([member]) => member !== id);
+      rows = [...others, ...rowsOf(resetKey, resets), ...rowsOf(baselineKey, baselines)].slice(-MAX_ROWS);
+      return turns.take(write);
+    };
+
     return {
-      get: () => {
-        const row = rows.find(([member, hash]) => member === id && hash === metersHash);
-        return row === undefined ? null : { boundary: row[2], registers: row[3] };
-      },
-      set: (baseline) => {
-        rows = rows.filter(([member]) => member !== id).slice(1 - MAX_MEMBERS);
-        if (baseline !== null) rows = [...rows, [id, metersHash, baseline.boundary, baseline.registers]];
-        return turns.take(write);
-      },
+      get: () => get(id, baselineKey)[0] ?? null,
+      set: (baseline) => keep(baseline === null ? [] : [baseline], get(id, resetKey)),
+      resets: () => get(id, resetKey),
+      setResets: (resets) => keep(get(id, baselineKey), resets),
     };
   };
 }

@@ -2,6 +2,7 @@
 
 import { decode } from "../../core/codec.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { NEW_MEMBER } from "../../core/ledger/state/memberState.ts";
 import {
   MAX_TRANSACTION_BYTES,
   type SwapStatement,
@@ -9,6 +10,7 @@ import {
 } from "../../core/ledger/state/transaction.ts";
 import { knownPlainName, resolveAliases } from "../../core/membership/aliases.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
+import { gapsBeforeResets } from "../../core/metering/lateSwap.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { BaselineOf } from "./baselines.ts";
@@ -67,7 +69,14 @@ export function createMetering(modules: OwnMeteringModules, enrolled: RosterMemb
   const metering = new MeteringService(options, { ...modules, baseline });
   // Without these, a restart would report the old meter's register for the new one, and the catch-up reading would
   // count it twice.
-  for (const { swap, newSerial } of waitingSwaps(modules, enrolled)) metering.noteSwap(swap, newSerial);
+  const beforeResets = gapsBeforeResets(
+    (ledger.state.members.get(enrolled.id) ?? NEW_MEMBER).coverage,
+    ledger.state.nextInterval,
+  );
+  for (const { swap, newSerial } of waitingSwaps(modules, enrolled)) {
+    if (beforeResets.some(({ to }) => to === swap.interval)) metering.announce(swap.meter, newSerial);
+    else metering.noteSwap(swap, newSerial);
+  }
   return metering;
 }
 

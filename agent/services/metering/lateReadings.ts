@@ -1,7 +1,7 @@
 /**
  * Handles this gateway's unsettled energy in closed intervals. After each block, it tells the pool which
- * readings are now late, offers its own unsettled readings again, and signs catch-up readings for gaps that
- * no reading fills.
+ * readings are now late, offers its own unsettled readings again in the order of time, and signs catch-up
+ * readings for the intervals that no reading fills.
  *
  * @source docs/reference/protocol/late-energy.md
  */
@@ -11,12 +11,15 @@ import { NEW_MEMBER } from "../../core/ledger/state/memberState.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { meteringPointsOf, type RosterMember } from "../../core/membership/roster.ts";
-import { gapAround } from "../../core/metering/coverage.ts";
+import { type Coverage, type Gap, gapAround, isSwapped } from "../../core/metering/coverage.ts";
+import { intervalAt } from "../../core/metering/interval.ts";
+import { firstToSplit, lateOrder } from "../../core/metering/lateOrder.ts";
+import { catchUpAcrossReset, gapsBeforeResets } from "../../core/metering/lateSwap.ts";
 import { openingReading } from "../../core/metering/openingReading.ts";
 import { pendingCatchUps } from "../../core/metering/pendingCatchUps.ts";
-import type { CountedBoundary } from "../../core/metering/periodicCounters.ts";
 import type { Stated } from "../../core/metering/piece.ts";
-import type { SignedReading } from "../../core/metering/reading.ts";
+import type { Reading, SignedReading } from "../../core/metering/reading.ts";
+import { intervalIndex } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Outbox } from "../../ports/outbox.ts";
@@ -25,8 +28,10 @@ import { forgetEarly } from "../pools/forgetEarly.ts";
 import { poolPending, settleableReadings } from "../pools/pendingReadings.ts";
 import type { ReadingPool } from "../pools/readingPool.ts";
 import type { OwnBaseline } from "./baselines.ts";
+import { waitingSwaps } from "./createMetering.ts";
+import type { MeteringService } from "./metering.ts";
 import { withoutMisdated } from "./misdated.ts";
-import { catchUpTerms, counterFacts } from "./ownCounters.ts";
+import { catchUpTerms, termsAt } from "./ownCounters.ts";
 import type { OwnReadings } from "./ownReadings.ts";
 
 /** The dependencies of {@link LateReadings}. */
@@ -37,8 +42,10 @@ export type LateReadingsModules = {
   readonly outbox: Pick<Outbox, "lastRelease">;
   readonly readingPool: ReadingPool;
   readonly readingsOf: (member: MemberId) => OwnReadings;
-  /** Returns the newest registers of a member whose meter has no counters for some boundaries. */
-  readonly countedBoundaryOf?: (member: MemberId) => CountedBoundary | null;
+  /** Holds the swaps that are not yet in a block. */
+  readonly transactionOutbox?: Pick<Outbox, "pending">;
+  /** Returns the service that knows a member's registers at boundaries that no reading states. */
+  readonly meteringOf?: (member: MemberId) => Pick<MeteringService, "countedBoundary" | "resets"> | undefined;
   readonly storedBaselineOf?: (member: RosterMember) => OwnBaseline | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -71,8 +78,26 @@ export class LateReadings {
   }
 
   #afterCommit(): void {
-    const { context, ledger, outbox, readingPool, onFault, self } = this.#modules;
+    const { ledger, outbox, onFault } = this.#modules;
+    const due = this.#offer();
+
+    // A ledger that is being refetched shows gaps that later blocks have already closed.
+    if (this.#isSigningCatchUps || ledger.state.height < (outbox.lastRelease()?.height ?? 0)) return;
+    this.#isSigningCatchUps = true;
+    this.#signFor(due)
+      .catch((error: unknown) => {
+        if (!this.#isStopped) onFault(error);
+      })
+      .finally(() => {
+        this.#isSigningCatchUps = false;
+      });
+  }
+
+  /** Gives the pool the readings that may be sent now, and returns the members on the ledger. */
+  #offer(): readonly MemberId[] {
+    const { context, ledger, readingPool, self } = this.#modules;
     const members = [self, ...meteringPointsOf(ledger.next.roster, self).map(({ id }) => id)];
+
     // The block may have closed the interval of a waiting reading, which must then be offered as a late one.
     poolPending(
       context,
@@ -82,19 +107,48 @@ export class LateReadings {
     );
     forgetEarly(this.#modules);
 
-    // A ledger that is being refetched shows gaps that later blocks have already closed.
-    if (this.#isSigningCatchUps || ledger.state.height < (outbox.lastRelease()?.height ?? 0)) return;
-    this.#isSigningCatchUps = true;
-    this.#signCatchUpsOf(members)
-      .catch((error: unknown) => {
-        if (!this.#isStopped) onFault(error);
-      })
-      .finally(() => {
-        this.#isSigningCatchUps = false;
-      });
+    // The pool has seen every reading first, because only it knows which of them are contradicted.
+    const plans = members.flatMap((id) => this.#plan(id) ?? []);
+    readingPool.withdraw(plans.flatMap(({ order }) => order.withheld));
+    return plans.map(({ member }) => member.id);
   }
 
-  async #signCatchUpsOf(members: readonly MemberId[]): Promise<void> {
+  /** Returns a member's gaps and the order of its late readings, or null if it is not on the ledger. */
+  #plan(id: MemberId) {
+    const { context, ledger, readingPool, clock } = this.#modules;
+    const { intervalMs } = context.genesis;
+    const { state } = beginBlock(context, ledger.state);
+    const coverage = state.members.get(id)?.coverage;
+    const member = ledger.next.roster.byId.get(id);
+    if (coverage === undefined || member === undefined) return null;
+
+    // While this gateway fetches blocks, only its clock tells how old the gaps are on the neighbours' ledgers.
+    const running = intervalIndex(Math.max(state.nextInterval, intervalAt(clock.nowMs(), intervalMs)));
+    const isAgeKnown = clock.trust() !== "unsynchronised";
+    const terms = {
+      splitsFrom: isAgeKnown ? firstToSplit(running, intervalMs) : Number.POSITIVE_INFINITY,
+      awaitingSwap: this.#awaitingSwap(member, coverage),
+      catchUp: catchUpTerms(context.genesis, state, member),
+    };
+    const own = coverage.gaps.length === 0 ? [] : this.#offered(id);
+    const waiting = settleableReadings(context, ledger.state, readingPool, own);
+    return { member, state, coverage, waiting, terms, order: lateOrder(member, coverage, waiting, terms) };
+  }
+
+  /** A catch-up reading for such a gap would count the difference between two meters as energy. */
+  #awaitingSwap(member: RosterMember, { gaps }: Coverage): readonly Gap[] {
+    const swaps = gaps.length === 0 ? [] : waitingSwaps(this.#modules, member);
+    return gaps.filter((gap) =>
+      swaps.some(
+        ({ swap: { interval, meter } }) =>
+          gap.from <= interval &&
+          interval <= gap.to &&
+          !gap.swaps.some((noted) => noted.interval === interval && noted.meter === meter),
+      ),
+    );
+  }
+
+  async #signFor(members: readonly MemberId[]): Promise<void> {
     for (const member of members) if (!this.#isStopped) await this.#signCatchUps(member);
   }
 
@@ -108,24 +162,27 @@ export class LateReadings {
    * signature attests that nothing was reset in between.
    */
   async #signCatchUps(id: MemberId): Promise<void> {
-    const { context, ledger, readingPool, readingsOf, clock, logger, onReading } = this.#modules;
+    const { readingsOf, meteringOf, clock, logger, onReading } = this.#modules;
     // A reading states how far its time can be trusted, and an unset clock gives no such statement.
     const time = clock.trust();
-    if (time === "unsynchronised") return;
-
-    const { state } = beginBlock(context, ledger.state);
-    const coverage = state.members.get(id)?.coverage;
-    const member = ledger.next.roster.byId.get(id);
-    if (coverage === undefined || member === undefined) return;
+    const plan = time === "unsynchronised" ? null : this.#plan(id);
+    if (time === "unsynchronised" || plan === null) return;
 
     // Readings that wait for a block close parts of a gap, and must not be stated a second time.
-    const own = this.#offered(id);
-    const readings = readingsOf(id);
-    const waiting = settleableReadings(context, ledger.state, readingPool, own);
-    const terms = catchUpTerms(context.genesis, state, member);
-    const catchUps = pendingCatchUps(member, coverage, waiting, terms, this.#modules.countedBoundaryOf?.(id));
+    const { member, state, waiting, terms, order } = plan;
+    const coverage = {
+      ...plan.coverage,
+      gaps: plan.coverage.gaps.filter((gap) => !terms.awaitingSwap.includes(gap)),
+    };
+    const stated = [
+      ...order.catchUps,
+      ...pendingCatchUps(member, coverage, waiting, terms.catchUp, meteringOf?.(id)?.countedBoundary()),
+      ...this.#acrossResets(member, state, coverage, waiting),
+      ...this.#opening(member, state, terms.awaitingSwap),
+    ];
 
-    for (const { interval, content } of [...catchUps, ...this.#opening(member, state)]) {
+    const readings = readingsOf(id);
+    for (const { interval, content } of stated) {
       const signed = await readings.sign({ interval, time, content }).catch((error: unknown) => {
         // A full outbox frees up as blocks settle its readings. The gap stays open until then.
         if (!isAgentError(error) || error.code !== "JOURNAL_FULL") throw error;
@@ -135,10 +192,29 @@ export class LateReadings {
       if (content.kind === "spanning") logger.info("reading.spanning", { from: content.from, interval });
       onReading(signed);
     }
+
+    // The readings that waited for these catch-up readings can be settled in the same block.
+    if (order.catchUps.length > 0) this.#offer();
+  }
+
+  /** Returns the catch-up readings for the resets that reported swaps have explained. */
+  #acrossResets(
+    member: RosterMember,
+    state: LedgerState,
+    coverage: Coverage,
+    waiting: readonly Reading[],
+  ): readonly Stated[] {
+    const { context, meteringOf } = this.#modules;
+    const resets = meteringOf?.(member.id)?.resets() ?? [];
+    return gapsBeforeResets(coverage, state.nextInterval)
+      .filter(({ from, to }) => !waiting.some(({ interval }) => from <= interval && interval <= to))
+      .flatMap((gap) =>
+        catchUpAcrossReset(gap, resets, member, termsAt(gap.to, context.genesis, state, member)),
+      );
   }
 
   /** Returns the reading that states a member's stored baseline, once it is due. Deletes a baseline that has no use. */
-  #opening(member: RosterMember, state: LedgerState): readonly Stated[] {
+  #opening(member: RosterMember, state: LedgerState, awaitingSwap: readonly Gap[]): readonly Stated[] {
     const { context, readingsOf, storedBaselineOf } = this.#modules;
     const stored = storedBaselineOf?.(member);
     const baseline = stored?.get();
@@ -150,8 +226,8 @@ export class LateReadings {
       void stored.set(null);
       return [];
     }
-    const terms = counterFacts(context.genesis, () => state, member, pending).terms(interval);
-    const content = gap.swaps.length === 0 ? openingReading(baseline, gap, member, terms) : null;
+    if (awaitingSwap.includes(gap) || isSwapped(gap, interval)) return [];
+    const content = openingReading(baseline, gap, member, termsAt(interval, context.genesis, state, member));
     return content === null ? [] : [{ interval, content }];
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Keeps what the interval boundaries have shown about each meter across restarts, and lists the energy that the
- * meters did not count.
+ * meters did not count. It also keeps the gaps that the ledger has dropped, and which readings are withdrawn.
  *
  * @source docs/reference/meter-faults.md, "Faults"
  */
@@ -24,7 +24,14 @@ import type { Clock } from "../../ports/clock.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { MeteredMeter } from "./meterReader.ts";
-import { decodeRecords, encodeRecords, MAX_LOSSES, type MeterRecord } from "./storedMeterRecords.ts";
+import type { Withdrawal } from "./misdated.ts";
+import {
+  type DroppedGap,
+  decodeRecords,
+  encodeRecords,
+  MAX_LOSSES,
+  type MeterRecord,
+} from "./storedMeterRecords.ts";
 
 /** The dependencies of {@link MeterRecords}. */
 export type MeterRecordsModules = {
@@ -59,6 +66,8 @@ export class MeterRecords {
   readonly #records = new Map<string, MeterRecord>();
   readonly #turns = new Turns();
   #losses: readonly CounterMismatch[] = [];
+  #dropped: readonly DroppedGap[] = [];
+  #withdrawals: readonly Withdrawal[] = [];
   #balances: Balances | undefined;
   #writtenAtMs = Number.NEGATIVE_INFINITY;
   #hasUnwritten = false;
@@ -74,6 +83,8 @@ export class MeterRecords {
     const stored = bytes && decodeRecords(bytes);
     if (bytes && !stored) logger.warn("meter.records-damaged", { bytes: bytes.length });
     this.#losses = stored?.losses ?? [];
+    this.#dropped = stored?.dropped ?? [];
+    this.#withdrawals = stored?.withdrawals ?? [];
     const records = stored?.meters ?? [];
     for (const record of records) {
       const former = records.filter(({ point }) => point === record.point);
@@ -133,14 +144,36 @@ export class MeterRecords {
     if (isDue || this.#losses !== lossesBefore) await this.#write();
   }
 
-  /** Removes the loss of the reset at a boundary, because a reported swap has settled its energy. */
-  forgetLoss([first]: readonly MeteredMeter[], boundary: IntervalIndex): Promise<void> {
+  /** Removes the loss of a meter's reset at a boundary, because a reported swap settles its energy. */
+  forgetLoss(meters: readonly MeteredMeter[], meter: number, boundary: IntervalIndex): Promise<void> {
     const resetAtMs = boundary * this.#modules.context.genesis.intervalMs;
+    const point = meters[meter]?.point ?? null;
     this.#losses = this.#losses.filter(
-      ({ point, untilMs }) => point !== (first?.point ?? null) || untilMs !== resetAtMs,
+      (loss) => loss.point !== point || loss.meter !== meter || loss.untilMs !== resetAtMs,
     );
-    this.#hasUnwritten = true;
-    return this.#write();
+    return this.#writeChange();
+  }
+
+  /** The newest gaps that the ledger has dropped, oldest first. */
+  get dropped(): readonly DroppedGap[] {
+    return this.#dropped;
+  }
+
+  /** Stores a gap that the ledger has dropped. */
+  noteDropped(gap: DroppedGap): Promise<void> {
+    this.#dropped = [...this.#dropped, gap].slice(-MAX_LOSSES);
+    return this.#writeChange();
+  }
+
+  /** The withdrawals whose readings are still in the outbox. */
+  get withdrawals(): readonly Withdrawal[] {
+    return this.#withdrawals;
+  }
+
+  /** Replaces the withdrawals. They apply at once. */
+  keepWithdrawals(withdrawals: readonly Withdrawal[]): Promise<void> {
+    this.#withdrawals = withdrawals;
+    return this.#writeChange();
   }
 
   /** Returns the losses, followed by the counters that stand still. */
@@ -212,6 +245,11 @@ export class MeterRecords {
     };
   }
 
+  #writeChange(): Promise<void> {
+    this.#hasUnwritten = true;
+    return this.#write();
+  }
+
   /** The metering points of a site share one write. */
   #write(): Promise<void> {
     const { meterRecordStore, clock, logger } = this.#modules;
@@ -219,7 +257,12 @@ export class MeterRecords {
     return this.#turns.take(async () => {
       if (!this.#hasUnwritten) return;
       this.#hasUnwritten = false;
-      const bytes = encodeRecords({ meters: [...this.#records.values()], losses: this.#losses });
+      const bytes = encodeRecords({
+        meters: [...this.#records.values()],
+        losses: this.#losses,
+        dropped: this.#dropped,
+        withdrawals: this.#withdrawals,
+      });
       await meterRecordStore?.keep(bytes).catch((error: unknown) => {
         this.#hasUnwritten = true;
         logger.warn("meter.records-not-kept", { reason: String(error) });

@@ -9,7 +9,6 @@
 import { CODES } from "../../codes/codes.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { isSerialOfDevice, isZeroSerial } from "../../core/metering/sameSerial.ts";
-import type { IntervalIndex } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Meter } from "../../ports/meter.ts";
 import { ServiceError } from "../base/serviceError.ts";
@@ -43,7 +42,7 @@ export class MeterSerials {
   /** The unexpected serial numbers that have been logged. */
   readonly #logged = new Map<number, string>();
   /** The new meters of reported swaps that may not be in a block yet. */
-  readonly #announced = new Map<IntervalIndex, { readonly meterIndex: number; readonly serial: string }>();
+  #announced: readonly { readonly meterIndex: number; readonly serial: string }[] = [];
 
   /**
    * Creates a tracker that has not read any serial number yet.
@@ -55,21 +54,22 @@ export class MeterSerials {
     this.#logger = logger;
   }
 
-  /** Accepts `serial` at the enrolment index `meterIndex`, because a swap was reported for `interval`. */
-  announce(interval: IntervalIndex, meterIndex: number, serial: string): void {
-    this.#announced.set(interval, { meterIndex, serial });
+  /** Accepts `serial` at the enrolment index `meterIndex`, because a swap was reported. */
+  announce(meterIndex: number, serial: string): void {
+    this.#announced = [...this.#announced, { meterIndex, serial }];
   }
 
   /** Returns the serial number at an enrolment index after the newest reported swap, or null if it is unknown. */
   current(meterIndex: number): string | null {
     const enrolled = this.#enrolled(meterIndex);
     this.#forgetEnrolled(meterIndex, enrolled);
-    return [...this.#announced.values()].findLast((one) => one.meterIndex === meterIndex)?.serial ?? enrolled;
+    return this.#announced.findLast((one) => one.meterIndex === meterIndex)?.serial ?? enrolled;
   }
 
-  /** Forgets a swap that was not submitted after all. */
-  forgetAnnounced(interval: IntervalIndex): void {
-    this.#announced.delete(interval);
+  /** Forgets a meter's newest swap, which was not submitted after all. */
+  forgetAnnounced(meterIndex: number): void {
+    const last = this.#announced.findLast((one) => one.meterIndex === meterIndex);
+    this.#announced = this.#announced.filter((one) => one !== last);
   }
 
   /**
@@ -133,13 +133,14 @@ export class MeterSerials {
 
   /** Forgets the reported swaps that the ledger now contains. */
   #forgetEnrolled(meterIndex: number, enrolled: string | null): void {
-    const own = [...this.#announced].filter(([, one]) => one.meterIndex === meterIndex);
-    const last = own.findLastIndex(([, one]) => one.serial === enrolled);
-    for (const [interval] of own.slice(0, last + 1)) this.#announced.delete(interval);
+    const last = this.#announced.findLastIndex(
+      (one) => one.meterIndex === meterIndex && one.serial === enrolled,
+    );
+    this.#announced = this.#announced.filter((one, place) => one.meterIndex !== meterIndex || place > last);
   }
 
   #isExpected(meterIndex: number, serial: string, enrolled: string): boolean {
-    const announced = [...this.#announced.values()].filter((one) => one.meterIndex === meterIndex);
+    const announced = this.#announced.filter((one) => one.meterIndex === meterIndex);
     return [enrolled, ...announced.map((one) => one.serial)].some((known) => isSerialOfDevice(known, serial));
   }
 }

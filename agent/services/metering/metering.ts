@@ -5,11 +5,16 @@
 
 import { isAgentError } from "../../core/errors.ts";
 import { plausibleWh, type Registers } from "../../core/metering/energy.ts";
-import { intervalAt, intervalEndMs, intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
+import {
+  boundaryToleranceMs,
+  intervalAt,
+  intervalEndMs,
+  intervalStartMs,
+  laterInterval,
+} from "../../core/metering/interval.ts";
 import { intervalContent } from "../../core/metering/intervalContent.ts";
-import type { CounterHistory } from "../../core/metering/lateSwap.ts";
+import { type CounterHistory, resetAfter } from "../../core/metering/lateSwap.ts";
 import type { WatchTerms } from "../../core/metering/observations.ts";
-import type { CatchUpToSign } from "../../core/metering/pendingCatchUps.ts";
 import {
   type CountedBoundary,
   countedBoundary,
@@ -17,7 +22,7 @@ import {
 } from "../../core/metering/periodicCounters.ts";
 import type { MissingReason, SignedReading, TimeStatus } from "../../core/metering/reading.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
-import type { MeterSwap } from "../../core/metering/swap.ts";
+import { MAX_SWAPS, type MeterSwap } from "../../core/metering/swap.ts";
 import { type IntervalIndex, intervalIndex, type UnixMs, unixMs, type Wh, wh } from "../../core/units.ts";
 import type { Cancel } from "../../ports/clock.ts";
 import type { MeterSample } from "../../ports/meter.ts";
@@ -55,6 +60,9 @@ export class MeteringService {
   /** The latest boundary, or null while the clock is not trusted. */
   #start: Boundary | null = null;
   #counted: CountedBoundary | null = null;
+  #resets: readonly CountedBoundary[];
+  /** The interval that ends at the first boundary after the clock stepped back, until a reading is measured again. */
+  #steppedIn: number | null = null;
   #carry: Wh = wh(0n);
   /** The meter swaps in intervals that have not been signed yet. */
   #swaps: readonly Omit<MeterSwap, "oldEnd">[] = [];
@@ -69,6 +77,7 @@ export class MeteringService {
     this.#reader = new MeterReader(modules.meters, this.#serials, modules);
     const stored = modules.meterRecords?.observationsOf(modules.meters) ?? [];
     this.#counters = new OwnCounters(options.counters, modules.logger, stored);
+    this.#resets = modules.baseline?.resets() ?? [];
   }
 
   /** Starts at the next boundary, but not before the first interval of the genesis. */
@@ -98,6 +107,11 @@ export class MeteringService {
     return this.#counted;
   }
 
+  /** Returns the registers after the recent resets, oldest first. */
+  resets(): readonly CountedBoundary[] {
+    return this.#resets;
+  }
+
   /** Returns true if a sample's registers would be accepted for a reading. Others must not be published. */
   believes(meterIndex: number, sample: MeterSample): boolean {
     const role = this.#modules.meters[meterIndex]?.role;
@@ -122,21 +136,12 @@ export class MeteringService {
    */
   counterHistory(): CounterHistory & WatchTerms {
     const terms = this.#options.counters.terms(this.#nextBoundary());
-    return { ...this.#counters.history(this.#swaps), ...terms };
+    return { counters: this.#counters.known(this.#swaps), resets: this.#resets, ...terms };
   }
 
   /** Returns true while a reset that this gateway has reported is not yet on the ledger. */
   isResetWaiting(): boolean {
     return this.#options.counters.isResetWaiting();
-  }
-
-  /** Signs and publishes a catch-up reading for the gap before a reset, which the ledger's registers cannot close. */
-  async signCatchUp(catchUp: CatchUpToSign): Promise<void> {
-    const time = this.#modules.clock.trust();
-    const signed = time === "unsynchronised" ? null : await this.#sign({ ...catchUp, time });
-    if (signed === null) return;
-    this.#modules.onReading(signed);
-    await this.#modules.meterRecords?.forgetLoss(this.#modules.meters, laterInterval(catchUp.interval, 2));
   }
 
   /**
@@ -154,17 +159,29 @@ export class MeteringService {
     return interval;
   }
 
+  /** Accepts the serial number of a meter whose swap is reported late, and whose registers are already being counted. */
+  announce(meterIndex: number, newSerial: string): void {
+    this.#serials.announce(meterIndex, newSerial);
+  }
+
+  /** Removes the loss of the reset that a swap explains, if the registers from which it is settled are known. */
+  async forgetLoss({ interval, meter }: Pick<MeterSwap, "interval" | "meter">): Promise<void> {
+    const { meters, meterRecords } = this.#modules;
+    const reset = resetAfter({ to: interval }, this.#resets);
+    if (reset !== undefined) await meterRecords?.forgetLoss(meters, meter, reset.boundary);
+  }
+
   /** Records a swap that is not yet in a block, including one from an earlier run. */
   noteSwap(swap: Omit<MeterSwap, "oldEnd">, newSerial: string): void {
     this.#swaps = [...this.#swaps, swap];
-    this.#serials.announce(swap.interval, swap.meter, newSerial);
+    this.announce(swap.meter, newSerial);
   }
 
-  /** Forgets the swap in `interval`, because it was not submitted. */
-  forgetSwap(interval: IntervalIndex): void {
-    const last = this.#swaps.findLast((swap) => swap.interval === interval);
+  /** Forgets the swap of a meter in `interval`, because it was not submitted. */
+  forgetSwap({ interval, meter }: Pick<MeterSwap, "interval" | "meter">): void {
+    const last = this.#swaps.findLast((swap) => swap.interval === interval && swap.meter === meter);
     this.#swaps = this.#swaps.filter((swap) => swap !== last);
-    this.#serials.forgetAnnounced(interval);
+    this.#serials.forgetAnnounced(meter);
   }
 
   #nextBoundary(): IntervalIndex {
@@ -228,7 +245,7 @@ export class MeteringService {
     // Swaps and the baseline change only after the signing, which still needs those of the previous boundary.
     if (this.#start !== null) {
       this.#swaps = this.#swaps.filter((swap) => !done.includes(swap));
-      await this.#keepBaseline(this.#start, done.length > 0);
+      await this.#keepBaseline(this.#start);
     }
 
     this.#scheduleBoundary(this.#nextBoundary());
@@ -242,23 +259,34 @@ export class MeteringService {
     };
   }
 
-  /** A loss is stored before the reading that makes it final is signed. */
-  async #record({ resets, findings }: Boundary): Promise<void> {
-    const { meters, counterSeries, meterRecords } = this.#modules;
+  /** A loss and the registers after it are stored before the reading that makes it final is signed. */
+  async #record({ boundary, sample, isNewBase, resets, findings }: Boundary): Promise<void> {
+    const { meters, counterSeries, meterRecords, baseline } = this.#modules;
+    if (isNewBase || sample.some((meter) => meter.kind === "sampled" && meter.hasJumped)) {
+      const counters = this.#counters.known([]);
+      const registers = meters.map((_, place) => counters[place]?.registers ?? []);
+      this.#resets = [...this.#resets, { boundary, registers }].slice(-MAX_SWAPS);
+      await baseline?.setResets(this.#resets);
+    }
+
     for (const place of resets)
       counterSeries?.noteReset({ point: meters[place]?.point, place }, this.serialOf(place));
     await meterRecords?.note(meters, findings, (place) => this.serialOf(place));
   }
 
   /** Stores a boundary's registers if nothing else has registers that they continue. */
-  async #keepBaseline({ boundary, sample, isNewBase, isSignable }: Boundary, isSwap: boolean): Promise<void> {
+  async #keepBaseline({ boundary, sample, isNewBase, isSignable }: Boundary): Promise<void> {
     const { baseline } = this.#modules;
     const { counters, genesis } = this.#options;
     const kept = baseline?.get() ?? null;
-    if (baseline === undefined || (kept !== null && kept.boundary < boundary && !isNewBase && !isSwap))
-      return;
+    if (baseline === undefined || (kept !== null && kept.boundary < boundary && !isNewBase)) return;
+
+    // The energy after a reset continues from the reset's registers, even if another meter was silent there.
+    const reset = this.#resets.find(
+      (one) => one.boundary === boundary && one.registers.every(({ length }) => length > 0),
+    );
     const isNeeded = isSignable(boundary) && counters.recalled().length === 0;
-    const counted = isNeeded ? countedBoundary(boundary, sample, genesis.intervalMs) : null;
+    const counted = isNeeded ? (reset ?? countedBoundary(boundary, sample, genesis.intervalMs)) : null;
     if (counted !== kept) await baseline.set(counted);
   }
 
@@ -274,8 +302,9 @@ export class MeteringService {
 
     // The monotonic clock tells a clock that was stepped from boundaries that were really missed. No time passed in
     // the intervals that a step skipped.
-    const passed = Math.round((end.monotonicMs - before.monotonicMs) / intervalMs);
-    const byIntervals = boundary - before.boundary - passed;
+    const backMs = end.monotonicMs - before.monotonicMs - (boundary - before.boundary) * intervalMs;
+    const byIntervals = 0 - Math.round(backMs / intervalMs);
+    if (backMs > boundaryToleranceMs(intervalMs)) this.#steppedIn = boundary - 1;
     if (start === null && byIntervals !== 0)
       return logger.warn("clock.stepped", { interval: boundary, byIntervals });
 
@@ -320,13 +349,18 @@ export class MeteringService {
 
     // The two samples around a swap or a reset belong to different counts, so their difference is no energy.
     const isSwap = this.#swaps.some((swap) => swap.interval === interval);
-    const { content, carry } =
+    const missing = (reason: MissingReason) => ({
+      content: { kind: "missing", reason } as const,
+      carry: this.#carry,
+    });
+    const measured =
       isSwap || isNewBase
-        ? {
-            content: { kind: "missing", reason: isSwap ? "meter-swap" : "register-reset" } as const,
-            carry: this.#carry,
-          }
+        ? missing(isSwap ? "meter-swap" : "register-reset")
         : intervalContent(interval, limits, start, end, this.#carry);
+    const { content, carry } = this.#mustJoinGap(interval, measured.content)
+      ? missing("sample-off-boundary")
+      : measured;
+    if (content.kind === "measured") this.#steppedIn = null;
     this.#carry = carry;
 
     if (content.kind === "missing" && baseline?.get()?.boundary === interval) {
@@ -343,6 +377,13 @@ export class MeteringService {
       this.#keepFrames({ interval, framesHash: content.framesHash }, start, end);
     if (content.kind === "missing") this.#noteMissingInterval(interval, content.reason);
     this.#deliverAfter(intervalEndMs(interval, intervalMs), signed, onReading);
+  }
+
+  /** Withdrawn readings show a step of the clock that an earlier run has seen. */
+  #mustJoinGap(interval: IntervalIndex, content: ReadingDraft["content"]): boolean {
+    const hasStepped = this.#steppedIn !== null || (this.#modules.meterRecords?.withdrawals.length ?? 0) > 0;
+    if (!hasStepped || content.kind !== "measured") return false;
+    return this.#options.counters.mustJoinGap({ interval, content, hasStep: this.#steppedIn === interval });
   }
 
   /** Logs a missing reading. The cause may be a different meter, so all serial numbers are read again. */

@@ -14,6 +14,19 @@ import { isCatchUp } from "../../core/metering/validate.ts";
 /** This gateway's settled state on the ledger. */
 export type Settled = Pick<MemberState, "coverage" | "sequence">;
 
+/** Withdraws the measured readings up to a sequence number, for the intervals from `from` on. */
+export type Withdrawal = { readonly from: number; readonly sequence: number };
+
+/** Returns true for a withdrawn reading. A reset is never withdrawn, because no catch-up reading may cross it. */
+export function isWithdrawn(
+  { content, interval, sequence }: Reading,
+  withdrawals: readonly Withdrawal[],
+): boolean {
+  return (
+    content.kind === "measured" && withdrawals.some((one) => sequence <= one.sequence && interval >= one.from)
+  );
+}
+
 /**
  * Returns the pending readings, without those that a later reading (pending or settled) shows to be misdated.
  *

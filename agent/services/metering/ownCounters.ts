@@ -12,9 +12,9 @@ import { MAX_METERS } from "../../core/membership/meterRoles.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import { type Counter, checkCounter } from "../../core/metering/counterWatch.ts";
 import { EXPORT } from "../../core/metering/energy.ts";
+import { type AfterStep, mustJoinGap } from "../../core/metering/gapAfterStep.ts";
 import { isNeverRead } from "../../core/metering/generatorBase.ts";
 import type { BoundaryMeter, SampledMeter } from "../../core/metering/intervalContent.ts";
-import type { CounterHistory, NewBase } from "../../core/metering/lateSwap.ts";
 import { type Observations, resumed } from "../../core/metering/observations.ts";
 import type { CatchUpTerms } from "../../core/metering/pendingCatchUps.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
@@ -22,6 +22,7 @@ import {
   type BoundaryTerms,
   type Counters,
   isStandIn,
+  lastStated,
   recalledCounters,
   statedBoundary,
 } from "../../core/metering/statedBoundary.ts";
@@ -38,8 +39,10 @@ export type CounterFacts = {
   readonly terms: (boundary: IntervalIndex) => BoundaryTerms;
   /** Returns the counters that earlier runs reported. */
   readonly recalled: () => Counters;
-  /** Returns true while a reading that reports a reset is waiting for its interval to be closed. */
+  /** Returns true while a reading that reports a reset is waiting for a block. */
   readonly isResetWaiting: () => boolean;
+  /** Returns true if the gap since the last reading needs this interval too, after the clock has stepped back. */
+  readonly mustJoinGap: (measured: AfterStep) => boolean;
 };
 
 /** The values to report for a boundary. */
@@ -65,7 +68,8 @@ export class OwnCounters {
    * Until this run has read all meters at one boundary, a ledger that is catching up may have newer values.
    */
   #isRecalling = true;
-  #newBase: NewBase | null = null;
+  /** The counters at the last boundary at which this run started a new baseline. */
+  #newBase: Counters = [];
   /** The counters of the generators whose advance is never reported. They serve only to check what is shown. */
   readonly #withheld = new Map<number, Counter>();
 
@@ -93,13 +97,12 @@ export class OwnCounters {
   }
 
   /**
-   * Returns the known counters of each meter, and where this run last gave up an interval to start from a new
-   * base.
+   * Returns the known counter of each meter.
    *
    * @param swaps the swaps begun since the last boundary
    */
-  history(swaps: readonly BegunSwap[]): CounterHistory {
-    return { counters: this.#knownAfter(swaps, MAX_METERS), newBase: this.#newBase };
+  known(swaps: readonly BegunSwap[]): Counters {
+    return this.#knownAfter(swaps, MAX_METERS);
   }
 
   /**
@@ -135,7 +138,7 @@ export class OwnCounters {
 
     // The counters change last, because the findings compare the old ones with the new.
     this.#known = counters;
-    if (isNewBase) this.#newBase = { boundary, counters };
+    if (isNewBase) this.#newBase = counters;
     if (isNewBase || sample.every(({ kind }) => kind === "sampled")) this.#isRecalling = false;
 
     // A stand-in repeats old registers, so no frame of this boundary is evidence for it.
@@ -147,7 +150,7 @@ export class OwnCounters {
   /** Returns the counters up to which energy is settled or signed. */
   #reported(): Counters {
     const recalled = this.#facts.recalled();
-    return recalled.length > 0 ? recalled : (this.#newBase?.counters ?? []);
+    return recalled.length > 0 ? recalled : this.#newBase;
   }
 
   /** Returns the counter with which a meter's sample is compared, or null if the meter was never read. */
@@ -160,10 +163,15 @@ export class OwnCounters {
   #knownAfter(swaps: readonly BegunSwap[], length: number): Counters {
     const recalled = this.#isRecalling ? this.#facts.recalled() : [];
     return Array.from({ length }, (_, place): Counter | null => {
-      const swap = swaps.findLast(({ meter }) => meter === place);
-      if (swap !== undefined) return { registers: swap.newStart, at: swap.interval };
       const own = this.#known[place] ?? null;
       const earlier = recalled[place];
+
+      // A new meter may have been counting ever since the old one was last read, long before the swap was reported.
+      const swap = swaps.findLast(({ meter }) => meter === place);
+      const lastRead = (own ?? earlier)?.at ?? Number.POSITIVE_INFINITY;
+      if (swap !== undefined)
+        return { registers: swap.newStart, at: intervalIndex(Math.min(swap.interval, lastRead)) };
+
       if (!earlier) return own ?? standingCounter(this.#stored[place]);
       if (own !== null && !own.doubt && own.at >= earlier.at) return own;
       const observed = own?.observed ?? this.#stored[place];
@@ -210,19 +218,21 @@ export function counterFacts(
 ): CounterFacts {
   // The metering points of a site are behind its main meter, which measures whatever they miss.
   const withheld = member.point === undefined ? withheldGenerators(meters) : [];
+  const settled = () => state().members.get(member.id) ?? NEW_MEMBER;
+  const waiting = () => withoutMisdated(pending(), settled()).map(({ reading }) => reading);
+
   return {
     terms: (boundary) => ({ ...termsAt(boundary, genesis, state(), member), withheld }),
     isResetWaiting: () =>
       pending().some(
-        ({ reading: { interval, content } }) =>
-          interval >= state().nextInterval &&
-          content.kind === "missing" &&
-          content.reason === "register-reset",
+        ({ reading: { content } }) => content.kind === "missing" && content.reason === "register-reset",
       ),
+    mustJoinGap: (measured) => {
+      const stated = lastStated(settled().coverage, state().nextInterval, waiting());
+      return mustJoinGap(measured, stated, member, termsAt(measured.interval, genesis, state(), member));
+    },
     recalled: () => {
-      const settled = state().members.get(member.id) ?? NEW_MEMBER;
-      const waiting = withoutMisdated(pending(), settled).map(({ reading }) => reading);
-      const counters = recalledCounters(settled.coverage, state().nextInterval, waiting);
+      const counters = recalledCounters(settled().coverage, state().nextInterval, waiting());
       // Before protocol version 3, a new key inherits the registers of whatever meters the old key had.
       const expected = expectedRegisters(member);
       const lengths = counters.map((one) => one?.registers.length ?? 0);
@@ -236,7 +246,8 @@ export function counterFacts(
   };
 }
 
-function termsAt(
+/** Returns the rules and limits for a member's registers at a boundary. */
+export function termsAt(
   boundary: IntervalIndex,
   genesis: GenesisBody,
   state: LedgerState,

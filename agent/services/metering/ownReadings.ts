@@ -17,6 +17,7 @@ import type { Signer } from "../../ports/signer.ts";
 import { outboxReading } from "../base/outboxReading.ts";
 import type { Releases } from "../ledger/releases.ts";
 import type { LostReadings } from "./lostReadings.ts";
+import { isWithdrawn, type Withdrawal } from "./misdated.ts";
 
 /** A reading before it has a sequence number. */
 export type ReadingDraft = Pick<Reading, "interval" | "time" | "content">;
@@ -30,7 +31,7 @@ export type OwnReadings = {
    * @throws JournalError from the outbox; after `JOURNAL_FULL`, the reading is neither stored nor published
    */
   readonly sign: (draft: ReadingDraft) => Promise<SignedReading | null>;
-  /** Returns the readings that are not yet in a block, oldest first. */
+  /** Returns the readings that are not yet in a block and not withdrawn, oldest first. */
   readonly pending: () => readonly SignedReading[];
 };
 
@@ -42,6 +43,7 @@ export type OwnReadingsModules = {
   readonly signer: Signer;
   readonly releases: Pick<Releases, "own">;
   readonly heard: Pick<LostReadings, "withholds" | "firstFree">;
+  readonly meterRecords?: { readonly withdrawals: readonly Withdrawal[] };
 };
 
 /** A reading that waits to be signed, and the functions that answer its caller. */
@@ -67,6 +69,7 @@ export function readingsByMember({
   signer,
   heard,
   releases,
+  meterRecords,
 }: OwnReadingsModules): (member: MemberId) => OwnReadings {
   const { chainId, epoch } = context.roster;
 
@@ -123,7 +126,10 @@ export function readingsByMember({
       new Promise((resolve, reject) => {
         if (waiting.push({ member, draft, resolve, reject }) === 1) void turns.take(signWaiting);
       }),
-    pending: () => pendingIn(outboxOf(outbox, member)),
+    pending: () =>
+      pendingIn(outboxOf(outbox, member)).filter(
+        ({ reading }) => !isWithdrawn(reading, meterRecords?.withdrawals ?? []),
+      ),
   });
 }
 

@@ -1,10 +1,16 @@
-/** Encodes and decodes `meter-records.json`, which holds each meter's observations and the losses of energy. */
+/**
+ * Encodes and decodes `meter-records.json`, which holds each meter's observations, the losses of energy, the dropped
+ * gaps and the withdrawals of readings.
+ */
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
+import type { IntervalRun } from "../../core/metering/droppedGaps.ts";
 import { HOURS_PER_DAY, type Observations } from "../../core/metering/observations.ts";
+import type { Withdrawal } from "./misdated.ts";
 import {
   ENERGIES,
   isFlag,
   isNumber,
+  isText,
   listOf,
   METER,
   object,
@@ -19,24 +25,33 @@ export type MeterRecord = Pick<CounterMismatch, "point" | "meter" | "role" | "se
   readonly observed: Observations;
 };
 
+/** A gap that the ledger has dropped. `point` is null for the gateway's own home. */
+export type DroppedGap = IntervalRun & { readonly point: string | null; readonly noticedAtMs: number };
+
 /** The contents of the file. */
 export type StoredRecords = {
   readonly meters: readonly MeterRecord[];
   readonly losses: readonly CounterMismatch[];
+  readonly dropped?: readonly DroppedGap[];
+  readonly withdrawals?: readonly Withdrawal[];
 };
 
-/** The oldest losses beyond this number are dropped, which bounds the file and the status. */
+/** The oldest losses and dropped gaps beyond this number are dropped, which bounds the file and the status. */
 export const MAX_LOSSES = 200;
 const MAX_REGISTERS = 2;
 
 const isWhole: Test = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
+const optional =
+  (test: Test): Test =>
+  (value) =>
+    value === undefined || test(value);
 const isUncounted = object({ since: orNull(isWhole) }, "leastWh hours seenWh assumedWh unknown");
 const isRegister = object(
   {
     uncounted: isUncounted,
     usualW: listOf(orNull(isNumber), HOURS_PER_DAY),
     acceptedWh: isWhole,
-    jumpWh: (value) => value === undefined || isNumber(value),
+    jumpWh: optional(isNumber),
   },
   "shownWh",
 );
@@ -64,6 +79,8 @@ const isStored = object({
     }),
     MAX_LOSSES,
   ),
+  dropped: optional(listOf(object({ point: orNull(isText) }, "from to noticedAtMs"), MAX_LOSSES)),
+  withdrawals: optional(listOf(object({}, "from sequence"))),
 });
 
 export function encodeRecords(records: StoredRecords): Uint8Array {

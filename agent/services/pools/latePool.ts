@@ -26,7 +26,7 @@ export type LatePool = {
   readonly isVoided: (signed: SignedReading) => boolean;
   /** Lists the pooled readings by member, including contradicted ones. */
   readonly held: () => readonly LateHeld[];
-  /** Drops the readings that can no longer be settled. */
+  /** Drops the readings for which `isOpen` is false. */
   readonly retain: (isOpen: (signed: SignedReading) => boolean) => void;
 };
 

@@ -5,13 +5,13 @@
 import type { HeldReading } from "../../core/ledger/blocks/completeness.ts";
 import { byMemberAndTime } from "../../core/ledger/settlement/lateSection.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import type { SignedReading } from "../../core/metering/reading.ts";
+import type { Reading, SignedReading } from "../../core/metering/reading.ts";
 import { isCatchUp } from "../../core/metering/validate.ts";
 import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
 import { accept, ignore, type Verdict } from "../../core/verdict.ts";
 import type { LateHeld } from "../../core/wire/lateHeld.ts";
 import type { ReadingsHeld } from "../../core/wire/syncRequest.ts";
-import { latePool } from "./latePool.ts";
+import { type LatePool, latePool } from "./latePool.ts";
 import { type Pooled, type PoolRefusal, validatePooled } from "./pooled.ts";
 
 /** The readings that are waiting for a block. */
@@ -43,6 +43,8 @@ export type ReadingPool = {
   readonly held: () => readonly ReadingsHeld[];
   /** Lists the late readings by member, including voided ones. */
   readonly heldLate: () => readonly LateHeld[];
+  /** Drops readings that this gateway has signed, and does not send now. */
+  readonly withdraw: (readings: readonly Reading[]) => void;
   /** Drops the readings of intervals after `interval`. */
   readonly forgetAfter: (interval: IntervalIndex) => void;
   /**
@@ -51,6 +53,9 @@ export type ReadingPool = {
    */
   readonly closeBefore: (interval: IntervalIndex, isOpen: (signed: SignedReading) => boolean) => void;
 };
+
+/** The readings of each open interval. */
+type Intervals = Map<IntervalIndex, Map<MemberId, Pooled>>;
 
 /** The number of open intervals kept: as many as fit into one block, plus those being measured. */
 const MAX_INTERVALS = 98;
@@ -64,7 +69,7 @@ export function readingPool(
   monotonicMs: () => number,
   onContradiction: (first: SignedReading, second: SignedReading) => void = () => {},
 ): ReadingPool {
-  const intervals = new Map<IntervalIndex, Map<MemberId, Pooled>>();
+  const intervals: Intervals = new Map();
   const late = latePool(monotonicMs, onContradiction);
   let oldestOpen = 0;
   const inOrder = (interval: IntervalIndex) => sorted([...(intervals.get(interval)?.values() ?? [])]);
@@ -95,11 +100,9 @@ export function readingPool(
       inOrder(interval).flatMap(({ signed, other }) => (other === null ? [signed] : [signed, other.signed])),
     late: () => late.offered(),
     isVoided: late.isVoided,
-    held: () =>
-      [...intervals]
-        .map(([interval, entries]) => ({ interval, members: new Set(entries.keys()) }))
-        .sort((left, right) => left.interval - right.interval),
+    held: () => heldIn(intervals),
     heldLate: () => late.held(),
+    withdraw: (readings) => withdraw(intervals, late, readings),
     forgetAfter: (interval) => {
       for (const known of intervals.keys()) if (known > interval) intervals.delete(known);
     },
@@ -128,6 +131,19 @@ function makeRoom(intervals: Map<IntervalIndex, unknown>, interval: IntervalInde
 
   intervals.delete(newest);
   return true;
+}
+
+function withdraw(intervals: Intervals, late: LatePool, readings: readonly Reading[]): void {
+  if (readings.length === 0) return;
+  const members = new Map(readings.map(({ sequence, member }) => [sequence, member]));
+  late.retain(({ reading }) => members.get(reading.sequence) !== reading.member);
+  for (const { interval, member } of readings) intervals.get(interval)?.delete(member);
+}
+
+function heldIn(intervals: Intervals): readonly ReadingsHeld[] {
+  return [...intervals]
+    .map(([interval, entries]) => ({ interval, members: new Set(entries.keys()) }))
+    .sort((left, right) => left.interval - right.interval);
 }
 
 function sorted(pooled: readonly Pooled[]): readonly Pooled[] {

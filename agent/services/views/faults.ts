@@ -15,7 +15,7 @@ import { shownName } from "../../core/membership/displayName.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
 import { absenceFaults } from "../health/absenceFaults.ts";
-import { counterFaults, misplacedFault, unchangedNote } from "../health/counterFaults.ts";
+import { counterFaults, droppedGapFaults, misplacedFault, unchangedNote } from "../health/counterFaults.ts";
 import { type FoundFault, fault, partOf, sentence } from "../health/fault.ts";
 import { neighbourFaults } from "../health/homeFindings.ts";
 import type { InstallationWatch } from "../health/installationWatch.ts";
@@ -47,7 +47,7 @@ export type FaultFacts = NoticeFacts &
     readonly keeper: Pick<LedgerKeeper, "room" | "lacking">;
     readonly counterChecks: Pick<CounterChecks, "mismatches" | "misplaced">;
     readonly installation: Pick<InstallationWatch, "faults">;
-    readonly meterRecords: Pick<MeterRecords, "unchanged">;
+    readonly meterRecords: Pick<MeterRecords, "unchanged" | "dropped">;
     readonly displayNames: Pick<DisplayNameSharing, "all"> & { street(): string | null };
     readonly hasNetwork?: () => boolean;
     readonly treasurer: { readonly unconfirmed: MemberId | null; readonly asksToDeleteAccounts: boolean };
@@ -103,6 +103,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...counterFaults(facts.counterChecks.mismatches(), times.nowMs),
     ...facts.counterChecks.misplaced().map(misplacedFault),
     ...facts.meterRecords.unchanged().map((one) => unchangedNote(one, times.nowMs)),
+    ...droppedGapFaults(facts.meterRecords.dropped, ledger.next.genesis.intervalMs, times.nowMs),
     ...streetFaults(facts, street),
     ...notices(facts).map((one) => ({
       ...noticeFault(one),

@@ -8,7 +8,7 @@ import { CODES, type Code } from "../../codes/codes.ts";
 import { NEW_MEMBER } from "../../core/ledger/state/memberState.ts";
 import { arrangementFaults } from "../../core/membership/meterArrangement.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
-import { gapsBeforeResets } from "../../core/metering/lateSwap.ts";
+import { gapsBeforeResets, resetAfter } from "../../core/metering/lateSwap.ts";
 import { skipsBoundaries } from "../../core/metering/periodicCounters.ts";
 import type { MeterSample } from "../../ports/meter.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -65,11 +65,13 @@ function lacksExport({ activeEnergyExport, counterPeriodMs }: MeterSample): bool
   return activeEnergyExport === null && counterPeriodMs === undefined;
 }
 
-/** Returns true while reporting a swap would still settle the gap before this run's last reset. */
+/** Returns true while reporting a swap would still settle the gap before a reset. */
 function awaitsSwap({ enrolled, ledger: { state }, metering }: MeterFacts): boolean {
-  const { newBase } = metering.counterHistory();
+  const { resets } = metering.counterHistory();
   const { coverage } = state.members.get(enrolled.id) ?? NEW_MEMBER;
-  return gapsBeforeResets(coverage, state.nextInterval).some(({ to }) => to + 2 === newBase?.boundary);
+  return gapsBeforeResets(coverage, state.nextInterval).some(
+    (gap) => gap.swaps.length === 0 && resetAfter(gap, resets) !== undefined,
+  );
 }
 
 function shownBy(last: LastSample | undefined): MeterSample | undefined {

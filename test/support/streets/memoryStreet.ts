@@ -94,6 +94,7 @@ export type StreetOptions = {
     | "profile"
     | "admission"
     | "baselineStore"
+    | "meterRecordStore"
     | "openRecords"
     | "agePerBlock"
     | "clockNotes"

@@ -27,6 +27,7 @@ import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contract
 import type { GenesisBody } from "../../../agent/core/membership/genesis.ts";
 import { FUELS, type Fuel, type MeterRole } from "../../../agent/core/membership/meterRoles.ts";
 import type { RosterMember } from "../../../agent/core/membership/roster.ts";
+import { catchUpAcrossReset, gapsBeforeResets } from "../../../agent/core/metering/lateSwap.ts";
 import { pendingCatchUps } from "../../../agent/core/metering/pendingCatchUps.ts";
 import { round, unixMs, watts, wh } from "../../../agent/core/units.ts";
 import type { Clock } from "../../../agent/ports/clock.ts";
@@ -37,7 +38,7 @@ import { createMetering } from "../../../agent/services/metering/createMetering.
 import type { MeteringService } from "../../../agent/services/metering/metering.ts";
 import type { MeteredMeter } from "../../../agent/services/metering/meterReader.ts";
 import type { MeterRecords } from "../../../agent/services/metering/meterRecords.ts";
-import { catchUpTerms } from "../../../agent/services/metering/ownCounters.ts";
+import { catchUpTerms, termsAt } from "../../../agent/services/metering/ownCounters.ts";
 import { type OwnReadings, ownReadings } from "../../../agent/services/metering/ownReadings.ts";
 import { chooseLate } from "../../../agent/services/pools/chooseLate.ts";
 import { settleableReadings } from "../../../agent/services/pools/pendingReadings.ts";
@@ -368,7 +369,14 @@ export class MeteredStreet {
     );
     const terms = catchUpTerms(this.context.genesis, this.state, member);
     const { coverage } = this.state.members.get(member.id)!;
-    for (const span of pendingCatchUps(member, coverage, waiting, terms, run.metering.countedBoundary()))
+    const limits = termsAt(this.state.nextInterval, this.context.genesis, this.state, member);
+    const acrossResets = gapsBeforeResets(coverage, this.state.nextInterval).flatMap((gap) =>
+      catchUpAcrossReset(gap, run.metering.resets(), member, limits),
+    );
+    for (const span of [
+      ...pendingCatchUps(member, coverage, waiting, terms, run.metering.countedBoundary()),
+      ...acrossResets,
+    ])
       await run.readings.sign({ ...span, time: "synchronised" });
   }
 }

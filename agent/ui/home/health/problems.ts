@@ -41,7 +41,7 @@ const KINDS = {
   meterOther: { codes: "METER_OTHER METER_MISPLACED", screen: "meters" },
   meterJumped: { codes: "METER_DOUBTED METER_RESET", screen: "meters" },
   meterStands: { codes: "METER_NOT_COUNTING", screen: "meters" },
-  meterLoss: { codes: "METER_ENERGY_LOST", screen: "meters" },
+  meterLoss: { codes: "METER_ENERGY_LOST METER_GAP_DROPPED", screen: "meters" },
   meterExcess: { codes: "METER_ENERGY_EXCESS", screen: "meters" },
   meterUnchanged: { codes: "METER_UNCHANGED", screen: "meters" },
   meterScale: { codes: "METER_COUNTER_SCALE", screen: "meters" },

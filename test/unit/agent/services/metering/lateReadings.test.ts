@@ -42,6 +42,7 @@ const at = (steps: number) => intervalIndex(FIRST_INTERVAL + steps);
 async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox, disk = emptyOutboxDisk()) {
   const log = eventLog();
   const clock = new FakeClock();
+  clock.stepWall(at(10) * context.genesis.intervalMs - clock.nowMs());
   const outbox = wrapOutbox(memoryOutbox(disk));
   const chain = new ChainBuilder(context);
   const ledger = new LedgerService({ context, store: memoryStore(), outbox, logger: log, self: self.id });

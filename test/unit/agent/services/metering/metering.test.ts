@@ -415,7 +415,7 @@ other("is the expected one once a swap is announced, but not when the swap was n
   world.consumption.serial = "020239784";
   world.service.start();
   await world.pass(2, 5, 5);
-  world.service.forgetSwap(world.service.beginSwap(1, "20239784", [wh(1_000_000n)]));
+  world.service.forgetSwap({ interval: world.service.beginSwap(1, "20239784", [wh(1_000_000n)]), meter: 1 });
   await world.pass(1, 5, 5);
   world.service.beginSwap(1, "20239784", [wh(1_000_000n)]);
   await world.pass(2, 5, 5);

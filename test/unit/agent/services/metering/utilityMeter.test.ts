@@ -37,17 +37,20 @@ for (const edition of [4, 5])
       },
     );
 
-swapped("after a restart gives up the two intervals of the reset, and charges nothing else", async () => {
-  const street = await home();
-  street.meter("a").registers = [0, 0];
-  await street.pass(4, DRAWS);
-  street.switchOff("a");
-  street.switchOn("a");
-  await street.pass(2, DRAWS);
-  assert.is(await street.tellSwap("a", 0, OLD_END, [0, 0]), "accept");
-  await street.pass(4, DRAWS);
-  assert.is(street.standing("a").consumed, (13 - 2) * 150);
-});
+swapped(
+  "after a restart without the stored registers gives up the two intervals of the reset, and charges nothing else",
+  async () => {
+    const street = await home();
+    street.meter("a").registers = [0, 0];
+    await street.pass(4, DRAWS);
+    street.switchOff("a");
+    street.switchOn("a");
+    await street.pass(2, DRAWS);
+    assert.is(await street.tellSwap("a", 0, OLD_END, [0, 0]), "accept");
+    await street.pass(4, DRAWS);
+    assert.is(street.standing("a").consumed, (13 - 2) * 150);
+  },
+);
 
 swapped("is refused when the old meter's end continues nothing", async () => {
   const street = await home();
