@@ -1,6 +1,25 @@
 /**
- * Keeps a meter's balances: one for each counter that is settled, and one for its direction. No balance clears
- * another, so a wrong export counter stays wrong through a night of correct import.
+ * Finds counters that count too much, too little or in the wrong direction. Start here to read the counters' balance.
+ *
+ * The problem: bills follow a meter's counters, and a counter with a wrong scale, or one that stands still for a while,
+ * still gives plausible readings. The only other evidence is the meter's own power. That is sampled now and then, so it
+ * misses short loads, and the counters advance in coarse steps and late. One comparison therefore proves little.
+ *
+ * The method: add up both sides for as long as they disagree, together with the uncertainty of the sum, and report the
+ * difference once that uncertainty cannot explain it. Each sample passes through these steps:
+ *
+ * 1. This file leaves out what is no measurement, such as a repeated response, a long pause or a new baseline.
+ * 2. `counterSpan.ts` adds the sample to a span, which runs from one change of a counter to a later one.
+ * 3. `spanComparison.ts` compares the counter's advance in a complete span with the energy that the power implies.
+ * 4. `balance.ts` adds up the comparisons, until they agree again or prove a difference.
+ * 5. `differenceCause.ts` decides whether the difference is reported, and names its likely cause.
+ *
+ * A meter has one balance for each counter that is settled, and one for its direction. No balance clears another, so
+ * a wrong export counter stays wrong through a night of correct import.
+ *
+ * `services/metering/counterChecks.ts` supplies the samples and stores the results, which never change a signed
+ * reading. The registers at an interval's boundary are judged in `counterWatch.ts`, which takes only
+ * {@link sampledPower} from here.
  *
  * @source docs/reference/meter-faults.md, "Counters and power"
  */
