@@ -34,6 +34,7 @@ type Submitter = Signing & {
 type ShownTransaction = {
   readonly content: TransactionContent | (() => Promise<TransactionContent>);
   readonly isPrices?: boolean;
+  readonly isUnreported?: boolean;
   readonly shown: readonly string[];
   readonly outcome: string;
 };
@@ -73,7 +74,9 @@ export async function confirmAndSubmit(
   const views = await submitWithUpgrade({ ...submitter, agent: gateway.agent, overtaken }, contents, upgrade);
   if (flags.json !== true)
     dependencies.terminal.out(wrapped(views.map(waitingText).join(""), dependencies.terminal.columns));
-  const submitted = views.map((view, index) => ({ ...view, shown: transactions[index]?.shown ?? [] }));
+  const submitted = views
+    .map((view, index) => ({ ...view, shown: transactions[index]?.shown ?? [] }))
+    .filter((_, index) => !transactions[index]?.isUnreported);
   // In text, the last report stands for all, unless the user waits for each outcome.
   for (const view of flags.json === true || flags.wait === true ? submitted : submitted.slice(-1))
     await reportOutcome(flags, dependencies, view, head);

@@ -4,7 +4,8 @@ import { Command, Option } from "commander";
 import { billingLedger } from "../../app/accounts/billingLedger.ts";
 import { parsePaymentText } from "../../app/accounts/books/reservedTexts.ts";
 import { readHouseholds } from "../../app/accounts/street/households.ts";
-import { householdOf, isStreet } from "../../app/accounts/street/streetAccounts.ts";
+import { householdOf, isStreet, readStreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
+import { checkTypedPayment, type SignedPayment } from "../../app/accounts/street/typedPayment.ts";
 import { ledgerOf } from "../../app/admin/signingStreet.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
@@ -23,6 +24,7 @@ import {
   type AdminFlags,
   type AdminSigning,
   adminOf,
+  type Decision,
   memberOf,
   signDecision,
   withSigning,
@@ -34,6 +36,7 @@ type Flags = AdminFlags & {
   readonly paidOut?: string;
   readonly reason: string;
   readonly reverses?: string;
+  readonly again?: boolean;
 };
 
 const GROUP_DIGITS = 3;
@@ -45,7 +48,8 @@ export function paymentCommand(dependencies: CliDependencies): Command {
     .addOption(new Option("--paid-in <amount>", "amount received; credits the account").conflicts("paidOut"))
     .option("--paid-out <amount>", "amount paid out; debits the account")
     .requiredOption("--reason <text>", "description; permanently visible to every member")
-    .option("--reverses <sequence>", "number of the payment to reverse");
+    .option("--reverses <sequence>", "number of the payment to reverse")
+    .option("--again", "record it although the account has an equal payment");
   return withSigning(command).action((flags: Flags) => pay(flags, dependencies));
 }
 
@@ -65,15 +69,42 @@ async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
     ? { id: flags.account, shown: `${flags.account}, an account of the street` }
     : await householdAccount(signing, flags.account);
   const content = { kind: "payment", account: account.id, amount, reason, booksBack } as const;
-  await signDecision(signing, {
+  const postings = await checkedPostings(signing, content, flags);
+
+  const outcome = "it then appears in `edso dues` and in the household's statement";
+  const payment = {
     content,
-    what: transactionText(content, () => flags.account, signing.charter.currency),
+    what: transactionText(content, () => flags.account, currency),
     shown: [
       `account    ${account.shown}`,
-      `change     ${coinsWithUnit(amount, signing.charter.currency)}`,
+      `change     ${coinsWithUnit(amount, currency)}`,
       paymentText(content, amount),
     ],
-    outcome: "it then appears in `edso dues` and in the household's statement",
+    outcome,
+  };
+  await signDecision(signing, payment, ...postings.map((posting) => ({ ...posting, outcome })));
+}
+
+/** Checks a household's payment against the street's accounts. One that is written to a file cannot be checked. */
+async function checkedPostings(
+  { gateway, context, dependencies: { env, nowMs } }: AdminSigning,
+  payment: SignedPayment,
+  flags: Flags,
+): Promise<readonly Omit<Decision, "outcome">[]> {
+  if (!gateway?.dataDirectory || flags.out !== undefined || isNamedAccount(payment.account)) return [];
+  const { agent, dataDirectory } = gateway;
+  const ledger = ledgerOf(gateway);
+  if (!(await isStreet(ledger, context))) return [];
+
+  const street = await readStreetAccounts({ ledger, agent, context, dataDirectory, env, nowMs });
+  const postings = await checkTypedPayment(street, payment, flags.again === true);
+  return postings.map((content) => {
+    const what = transactionText(
+      content,
+      (member) => householdOf(street, member).name,
+      street.settings.currency,
+    );
+    return { content, what, shown: [what], isUnreported: true };
   });
 }
 

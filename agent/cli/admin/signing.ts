@@ -47,6 +47,8 @@ export type Decision = {
   readonly content: TransactionContent | (() => Promise<TransactionContent>);
   /** True if `content` is a function that returns prices. Prices and payments include the upgrade that is due. */
   readonly isPrices?: boolean;
+  /** True for a transaction that goes with another one. It is shown before signing, but gets no result of its own. */
+  readonly isUnreported?: boolean;
   /** A summary in a few words. */
   readonly what: string;
   /** The details that the GridAdmin should check, one per line. */

@@ -43,17 +43,24 @@ export async function planPayment(
   return { preview: { account, date, cents: centsOf(amount, settings), repeats }, commit };
 }
 
-/** Compares a payment with the earlier ones. It refuses a date outside the accounts. */
+/**
+ * Compares a payment with the earlier ones. It refuses a date outside the accounts.
+ *
+ * @param earliest the first day on which the money may have moved, if the payment's own day is not known
+ */
 export function checkPayment(
   { earlier, days: [first, last] }: Pick<ImportTerms, "earlier" | "days">,
   settings: BillSettings,
   { account, date, amount }: TypedPayment,
+  earliest = date,
 ): Parsed<PaymentCheck> {
   if (date < first || date > last)
     return {
       message: msg`the payment's day, ${date}, is not from ${first} to ${last}`,
       fix: msg`use a day in that range`,
     };
-  const same = earlier.filter((one) => one.account === account && one.date === date && one.amount === amount);
+  const same = earlier.filter(
+    (one) => one.account === account && earliest <= one.date && one.date <= date && one.amount === amount,
+  );
   return { value: { repeats: same.length, isWholeCents: amount % microCoinsPerCent(settings) === 0n } };
 }

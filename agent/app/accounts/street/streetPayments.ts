@@ -39,6 +39,12 @@ export function datedReason(date: string, isReturned: boolean): string {
   return isReturned ? `${date}, ${RETURNED}` : date;
 }
 
+/** Returns the bank's date with which a reason begins, or null. */
+export function dateOfReason(reason: string): string | null {
+  const [, date = ""] = DATED_REASON.exec(reason) ?? [];
+  return isDate(date) ? date : null;
+}
+
 /** Returns the households' payments that were posted from an interval on, oldest first. */
 export async function paymentsFrom(street: ReadAccounts, from: number): Promise<readonly StreetPayment[]> {
   const { ledger, state, waiting, households } = street;
@@ -59,7 +65,7 @@ export async function paymentsFrom(street: ReadAccounts, from: number): Promise<
         const [, date = "", rest] = DATED_REASON.exec(reason) ?? [];
         const isBack = rest === RETURNED || (date !== "" && isReversal({ text: reason }));
         const kind = payment ? kindOf(amount, payment.booksBack !== null || isBack) : "credit";
-        return [{ kind, sequence, account, interval, amount, reason, date: isDate(date) ? date : null }];
+        return [{ kind, sequence, account, interval, amount, reason, date: dateOfReason(reason) }];
       }),
     );
 }

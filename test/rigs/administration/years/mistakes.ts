@@ -110,7 +110,17 @@ export async function typePayment(
   const amount = decimal(cents);
   const words = {
     community: ["community", "payment", party.account, "--paid-in", amount, "--on", date],
-    street: ["admin", "payment", "--account", party.account, "--paid-in", amount, "--reason", date],
+    street: [
+      "admin",
+      "payment",
+      "--account",
+      party.account,
+      "--paid-in",
+      amount,
+      "--reason",
+      date,
+      "--again",
+    ],
     site: ["site", "book", amount, "--from", "cash", "--to", party.account, "--on", date],
   };
   // A street refuses a payment while an equal one waits for a block.
