@@ -141,9 +141,11 @@ export function zipOf(files: Readonly<Record<string, BankFile | Generator<string
     const local = Buffer.alloc(30);
     const entry = Buffer.alloc(46);
     let checksum = 0;
+    let size = 0;
     const pieces = typeof content === "string" || content instanceof Uint8Array ? [content] : content;
     const blocks = Array.from<BankFile, Buffer>(pieces, (piece) => {
       checksum = crc32(piece, checksum);
+      size += Buffer.byteLength(piece);
       return deflateRawSync(piece, { finishFlush: constants.Z_SYNC_FLUSH });
     });
     const packed = Buffer.concat([...blocks, deflateRawSync("")]);
@@ -152,14 +154,18 @@ export function zipOf(files: Readonly<Record<string, BankFile | Generator<string
     entry.writeUInt16LE(8, 10);
     entry.writeUInt32LE(checksum, 16);
     entry.writeUInt32LE(packed.length, 20);
+    entry.writeUInt32LE(size, 24);
     entry.writeUInt16LE(name.length, 28);
+    // The local header repeats the method, the checksum and the sizes.
+    entry.copy(local, 8, 10, 28);
     entry.writeUInt32LE(Buffer.concat(bodies).length, 42);
     bodies.push(local, packed);
     entries.push(entry, name);
   }
   const end = Buffer.alloc(22);
   end.writeUInt32LE(0x06054b50);
-  end.writeUInt16LE(entries.length / 2, 10);
+  for (const at of [8, 10]) end.writeUInt16LE(entries.length / 2, at);
+  end.writeUInt32LE(Buffer.concat(entries).length, 12);
   end.writeUInt32LE(Buffer.concat(bodies).length, 16);
   return Buffer.concat([...bodies, ...entries, end]);
 }
