@@ -1,15 +1,17 @@
 /** Converts between Unix time and the local time of a time zone. */
 
+import { Temporal } from "temporal-polyfill";
 import { DAY_MS, MINUTE_MS } from "../core/units.ts";
 import { nearest } from "./nearest.ts";
 
-/** How long a cached UTC offset is valid. Offsets change only on quarter-hour boundaries. */
-const OFFSET_HOLDS_MS = 900_000;
 const WEEKEND = [0, 6];
 /** Maximum number of cached offsets, which covers several years. */
 const MAX_OFFSETS = 4_096;
 /** The latest time that a `Date` can hold. */
 const LAST_DATE_MS = 8.64e15;
+
+/** A repeated local time has two instants. A skipped one is converted with the offset before the change. */
+export type Instants = { readonly first: number; readonly second?: number; readonly isSkipped?: true };
 
 /** Returns whether `name` is an IANA time zone. */
 export function isTimeZone(name: string): boolean {
@@ -58,7 +60,9 @@ export function clockText(minutes: number): string {
 /** Converts times for one IANA time zone. */
 export class LocalTime {
   readonly zone: string;
-  readonly #format: Intl.DateTimeFormat;
+  /** The name for the library, which refuses some aliases that {@link isTimeZone} accepts, such as `IST`. */
+  readonly #id: string;
+  /** The offset at the start of each day in UTC. */
   readonly #offsets = new Map<number, number>();
 
   /**
@@ -68,16 +72,7 @@ export class LocalTime {
    */
   constructor(timeZone: string) {
     this.zone = timeZone;
-    this.#format = new Intl.DateTimeFormat("en-GB", {
-      timeZone,
-      hourCycle: "h23",
-      year: "numeric",
-      month: "numeric",
-      day: "numeric",
-      hour: "numeric",
-      minute: "numeric",
-      second: "numeric",
-    });
+    this.#id = new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
   }
 
   /** Returns the local minute of the day at a Unix time, and whether that day is a Saturday or Sunday. */
@@ -98,10 +93,22 @@ export class LocalTime {
    * change.
    */
   instantOf(local: string): number {
-    const wallMs = Date.parse(`${local.slice(0, 10)}T${local.slice(11) || "00:00"}Z`);
-    const candidates = [wallMs - DAY_MS, wallMs + DAY_MS].map((near) => wallMs - this.#offsetAt(near));
-    const sorted = candidates.sort((one, other) => one - other);
-    return sorted.find((instant) => instant + this.#offsetAt(instant) === wallMs) ?? sorted.at(-1) ?? wallMs;
+    return this.instantsOf(Date.parse(`${local.slice(0, 10)}T${local.slice(11) || "00:00"}Z`)).first;
+  }
+
+  /** Converts a local time, written as if it were UTC, to the instants at which the clocks show it. */
+  instantsOf(wallMs: number): Instants {
+    const day = Math.floor(wallMs / DAY_MS);
+    const offsetMs = this.#offsetOnDay(day - 1);
+    if (offsetMs === this.#offsetOnDay(day + 2)) return { first: wallMs - offsetMs };
+
+    const wall = Temporal.Instant.fromEpochMilliseconds(wallMs).toZonedDateTimeISO("UTC").toPlainDateTime();
+    const earlier = wall.toZonedDateTime(this.#id, { disambiguation: "earlier" });
+    const later = wall.toZonedDateTime(this.#id, { disambiguation: "later" });
+    if (earlier.equals(later)) return { first: earlier.epochMilliseconds };
+    return wall.equals(earlier)
+      ? { first: earlier.epochMilliseconds, second: later.epochMilliseconds }
+      : { first: later.epochMilliseconds, isSkipped: true };
   }
 
   /** Returns how many minutes local time is ahead of UTC at a Unix time. */
@@ -111,23 +118,21 @@ export class LocalTime {
 
   /** Two changes of a zone's offset are at least three days apart, so one look-up for each day is usually enough. */
   #offsetAt(instantMs: number): number {
-    const dayMs = Math.floor(instantMs / DAY_MS) * DAY_MS;
-    const offset = this.#lookedUpOffset(dayMs);
-    const isSteady = dayMs < LAST_DATE_MS && offset === this.#lookedUpOffset(dayMs + DAY_MS);
-    return isSteady ? offset : this.#lookedUpOffset(instantMs);
+    const day = Math.floor(instantMs / DAY_MS);
+    const offsetMs = this.#offsetOnDay(day);
+    const isSteady = instantMs < LAST_DATE_MS && offsetMs === this.#offsetOnDay(day + 1);
+    return isSteady ? offsetMs : this.#lookUpOffset(instantMs);
   }
 
-  #lookedUpOffset(instantMs: number): number {
-    const bucket = Math.floor(instantMs / OFFSET_HOLDS_MS) * OFFSET_HOLDS_MS;
-    const known = this.#offsets.get(bucket);
-    if (known !== undefined) return known;
-    const parts = Object.fromEntries(
-      this.#format.formatToParts(bucket).map(({ type, value }) => [type, Number(value)]),
-    );
-    const { year = 0, month = 1, day = 1, hour = 0, minute = 0, second = 0 } = parts;
-    const offset = Date.UTC(year, month - 1, day, hour, minute, second) - bucket;
+  #offsetOnDay(day: number): number {
+    const offsetMs = this.#offsets.get(day) ?? this.#lookUpOffset(day * DAY_MS);
     if (this.#offsets.size >= MAX_OFFSETS) this.#offsets.clear();
-    this.#offsets.set(bucket, offset);
-    return offset;
+    this.#offsets.set(day, offsetMs);
+    return offsetMs;
+  }
+
+  #lookUpOffset(instantMs: number): number {
+    const instant = Temporal.Instant.fromEpochMilliseconds(Math.floor(instantMs));
+    return instant.toZonedDateTimeISO(this.#id).offsetNanoseconds / 1e6;
   }
 }

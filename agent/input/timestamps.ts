@@ -1,7 +1,7 @@
 /** Parses the dates and times in a table's cells, and converts local times to instants across clock changes. */
 
 import { DAY_MS, MINUTE_MS } from "../core/units.ts";
-import { LocalTime } from "./localTime.ts";
+import { type Instants, LocalTime } from "./localTime.ts";
 
 const TIME =
   /(?:^|[T ,]+)(\d{1,2}):([0-5]\d)(?::([0-5]\d)(?:[.,]\d+)?)? ?(?:([ap])\.?m\.?)? ?(?:(Z|UTC|GMT)|(?:UTC|GMT)?([+-])(\d\d):?(\d\d)?)?$/i;
@@ -22,8 +22,7 @@ export type Timestamp = {
 /** Converts a local time, written as if it were UTC, to the instants at which the clocks show it. */
 export type Zone = {
   readonly name: string;
-  /** Returns two instants for a repeated time. For a skipped time it uses the offset before the change. */
-  instantsOf(wallMs: number): { readonly first: number; readonly second?: number; readonly isSkipped?: true };
+  instantsOf(wallMs: number): Instants;
 };
 
 /** Splits a cell into its date and its time. A date alone means midnight. Returns null for an invalid time. */
@@ -41,28 +40,10 @@ export function timestampOf(text: string, line: number): Timestamp | null {
   return { line, date, minuteOfDay, offsetMinutes };
 }
 
-/** Returns the converter for an IANA time zone. It looks up one offset for each day, which is much faster. */
+/** Returns the converter for an IANA time zone. */
 export function zoneNamed(name: string): Zone {
   const time = new LocalTime(name);
-  const offsets = new Map<number, number>();
-  const offsetAt = (instantMs: number) => time.offsetMinutesAt(instantMs) * MINUTE_MS;
-  const offsetOnDay = (day: number) => {
-    const offset = offsets.get(day) ?? offsetAt(day * DAY_MS);
-    offsets.set(day, offset);
-    return offset;
-  };
-  const instantsOf: Zone["instantsOf"] = (wallMs) => {
-    const day = Math.floor(wallMs / DAY_MS);
-    const before = offsetOnDay(day - 1);
-    const after = offsetOnDay(day + 2);
-    if (before === after) return { first: wallMs - before };
-    const [first, second] = [before, after]
-      .filter((offset) => offsetAt(wallMs - offset) === offset)
-      .map((offset) => wallMs - offset);
-    if (first === undefined) return { first: wallMs - before, isSkipped: true };
-    return second === undefined ? { first } : { first, second };
-  };
-  return { name, instantsOf };
+  return { name, instantsOf: (wallMs) => time.instantsOf(wallMs) };
 }
 
 /** Returns the converter for an offset such as `+01:00`, or null for any other text. */

@@ -4,7 +4,7 @@ import { LocalTime } from "../../../../agent/input/localTime.ts";
 
 const QUARTER_MS = 900_000;
 
-test("the quarter hours of a month without a clock change take one look-up for each day", () => {
+test("the quarter hours of a month without a clock change take at most one look-up for each day", () => {
   const { prototype } = Intl.DateTimeFormat;
   const { formatToParts } = prototype;
   let lookUps = 0;
@@ -19,7 +19,7 @@ test("the quarter hours of a month without a clock change take one look-up for e
   } finally {
     prototype.formatToParts = formatToParts;
   }
-  assert.is(lookUps, 31);
+  assert.ok(lookUps > 0 && lookUps <= 31, `${lookUps}`);
 });
 
 /** @source the IANA time zone database */
@@ -37,5 +37,20 @@ for (const [zone, at, before, after] of CHANGES)
     const offsets = [-1, 0].map((ms) => time.offsetMinutesAt(Date.parse(at) + ms));
     assert.equal(offsets, [before, after]);
   });
+
+test("a repeated time has two instants, and a skipped one takes the offset before the change", () => {
+  const time = new LocalTime("Europe/Vienna");
+  const instantsOf = (wall: string) => time.instantsOf(Date.parse(`${wall}Z`));
+  assert.equal(instantsOf("2026-10-25T02:30"), {
+    first: Date.parse("2026-10-25T00:30Z"),
+    second: Date.parse("2026-10-25T01:30Z"),
+  });
+  assert.equal(instantsOf("2026-03-29T02:30"), { first: Date.parse("2026-03-29T01:30Z"), isSkipped: true });
+  assert.equal(instantsOf("2026-03-29T03:00"), { first: Date.parse("2026-03-29T01:00Z") });
+});
+
+test("an alias that the settings accept is converted, although it is no IANA name", () => {
+  assert.is(new LocalTime("IST").offsetMinutesAt(Date.parse("2026-06-01")), 330);
+});
 
 test.run();
