@@ -1,17 +1,12 @@
-/** Checks the identifiers of bank payments: IBAN, BIC, SEPA creditor identifier and mandate reference. */
+/** Checks the identifiers of SEPA payments: BIC, creditor identifier and mandate reference. */
 
 /** @source ISO 9362, as restricted by the type `BICFIDec2014Identifier` of ISO 20022 */
 const BIC = /^[A-Z0-9]{4}[A-Z]{2}[A-Z0-9]{2}([A-Z0-9]{3})?$/;
 /** @source EPC130-08: Latin characters only, no slash at either end and no double slash */
 const MANDATE_ID = /^(?!\/)(?!.*\/\/)[A-Za-z0-9/?:().,'+ -]{1,35}(?<!\/)$/;
 
-/** The length of an IBAN in each country of the SEPA schemes. @source SWIFT IBAN Registry; EPC409-09 */
-const SEPA_LENGTHS: ReadonlyMap<string, number> = new Map(
-  [
-    "AD24 AL28 AT20 BE16 BG22 CH21 CY28 CZ24 DE22 DK18 EE20 ES24 FI18 FR27 GB22 GI23 GR27 HR21 HU28 IE22 IS26",
-    "IT27 LI21 LT20 LU20 LV21 MC27 MD24 ME22 MK19 MT31 NL18 NO15 PL28 PT25 RO24 RS22 SE24 SI19 SK24 SM27 VA22",
-  ].flatMap((line) => line.split(" ").map((entry) => [entry.slice(0, 2), Number(entry.slice(2))] as const)),
-);
+/** The countries of the European Economic Area. @source EPC409-09 */
+const EEA = /^(AT|BE|BG|CY|CZ|DE|DK|EE|ES|FI|FR|GR|HR|HU|IE|IS|IT|LI|LT|LU|LV|MT|NL|NO|PL|PT|RO|SE|SI|SK)/;
 /** The SEPA countries outside the European Economic Area. Their payments need a BIC and a postal address. */
 const OUTSIDE_EEA = /^(AD|AL|CH|GB|GI|MC|MD|ME|MK|RS|SM|VA)/;
 
@@ -25,19 +20,10 @@ export function inGroupsOfFour(identifier: string): string {
   return identifier.replace(/.{4}(?=.)/g, "$& ");
 }
 
-/** Returns true if a compact IBAN has the right form, length and check digits. @source ISO 13616 */
-export function isIban(iban: string): boolean {
-  return (
-    /^[A-Z]{2}\d\d[A-Z0-9]{11,30}$/.test(iban) &&
-    iban.length === (SEPA_LENGTHS.get(iban.slice(0, 2)) ?? iban.length) &&
-    checkDigits(iban.slice(0, 2), iban.slice(4)) === iban.slice(2, 4)
-  );
-}
-
 /** Tells whether an IBAN belongs to the European Economic Area, to the rest of SEPA, or to neither. */
 export function sepaAreaOf(iban: string): "eea" | "sepa" | null {
-  if (!SEPA_LENGTHS.has(iban.slice(0, 2))) return null;
-  return OUTSIDE_EEA.test(iban) ? "sepa" : "eea";
+  if (EEA.test(iban)) return "eea";
+  return OUTSIDE_EEA.test(iban) ? "sepa" : null;
 }
 
 /** Returns true if a compact BIC has the right form. */

@@ -5,7 +5,8 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import { compactIdentifier, isBic, isIban, isMandateId } from "../../input/bankIdentifiers.ts";
+import { compactIdentifier, isBic, isMandateId } from "../../input/bankIdentifiers.ts";
+import { isIban } from "../../input/iban.ts";
 import { msg } from "../../input/message.ts";
 import { type AccountsChange, readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
 import { changedTaxFields, taxChecks, taxFields, withoutTaxNumbers } from "./taxStatus.ts";

@@ -16,8 +16,8 @@ import {
   readBankRows,
   withBankRows,
 } from "../../../config/stored/bankRowsFiles.ts";
-import { isIban } from "../../../input/bankIdentifiers.ts";
 import { laterDate } from "../../../input/calendar.ts";
+import { isIban } from "../../../input/iban.ts";
 import { msg } from "../../../input/message.ts";
 import type { Statement } from "../bank/statement.ts";
 import { centsOf } from "../bills/figures.ts";

@@ -6,8 +6,8 @@
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import { hashOf } from "../../../core/hash.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
-import { isIban } from "../../../input/bankIdentifiers.ts";
 import { ConfigError, type ConfigFault } from "../../../input/configError.ts";
+import { isIban } from "../../../input/iban.ts";
 import { msg } from "../../../input/message.ts";
 import { tableFault } from "../../../input/tableFile.ts";
 import { checkRowCount } from "../bank/sections.ts";
