@@ -4,9 +4,6 @@ import { withPauses } from "../base/pausable.ts";
 import { tableText } from "./tableFile.ts";
 import { isZip } from "./zipArchive.ts";
 
-/** A longer gap is shortened, so that a few far-off rows cannot become a large file. */
-const MAX_EMPTY_ROWS = 16;
-
 /** A sheet of a workbook as CSV, or the whole of a CSV file, whose name is empty. */
 export type SheetText = { readonly name: string; readonly text: string };
 
@@ -18,15 +15,12 @@ export type SheetText = { readonly name: string; readonly text: string };
 export async function sheetTexts(path: string, bytes: Uint8Array): Promise<readonly SheetText[]> {
   if (!isZip(bytes)) return [{ name: "", text: tableText(path, bytes) }];
   const { readWorkbook } = await import("./workbook.ts");
-  const cellText = (value: string) =>
-    /[";\r\n]/.test(value) ? `"${value.replaceAll('"', '""').replace(/[\r\n]+/g, " ")}"` : value;
-  return (await withPauses(readWorkbook(path, bytes))).map(({ name, rows }) => {
-    const lines = rows.map(({ line, values }, at) => {
-      const empty = Math.min(Math.max(0, line - (rows[at - 1]?.line ?? 0) - 1), MAX_EMPTY_ROWS);
-      return `${"\n".repeat(empty)}${values.map(cellText).join(";")}\n`;
-    });
-    return { name, text: lines.join("") };
-  });
+  const { sheetAsCsv } = await import("./workbookTable.ts");
+  const inOneLine = (value: string) => value.replace(/[\r\n]+/g, " ");
+  return (await withPauses(readWorkbook(path, bytes))).map(({ name, rows }) => ({
+    name,
+    text: sheetAsCsv(rows.map(({ line, values }) => ({ line, values: values.map(inOneLine) }))),
+  }));
 }
 
 /**

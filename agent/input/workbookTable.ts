@@ -1,5 +1,6 @@
 /** Takes the one table of a workbook. Load this file with `import()`, because it brings the XML parser. */
 
+import { stringify } from "#csv-stringify";
 import type { Pausable } from "../base/pausable.ts";
 import { ConfigError } from "./configError.ts";
 import { msg } from "./message.ts";
@@ -10,7 +11,7 @@ import { readWorkbook, type Sheet } from "./workbook.ts";
 const MAX_EMPTY_ROWS = 16;
 
 /**
- * Converts a workbook with one sheet to CSV in UTF-8, for readers of tables. A row keeps its number as its line.
+ * Converts a workbook with one sheet to CSV in UTF-8, for readers of tables.
  *
  * @param isList selects a sheet among several by its first lines
  * @throws ConfigError `TABLE_INVALID`, also if several sheets have cells
@@ -23,12 +24,16 @@ export function* workbookAsCsv(
 ): Pausable<Uint8Array> {
   const sheets = yield* readWorkbook(path, bytes, maxBytes);
   const { rows } = sheets.find((sheet) => isList(firstLinesOf(sheet))) ?? onlySheet(path, sheets);
-  const quoted = (value: string) => (/[";\r\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value);
-  const lines = rows.map(({ line, values }, at) => {
+  return new TextEncoder().encode(sheetAsCsv(rows));
+}
+
+/** Writes the rows with semicolons. A row keeps its number as its line. */
+export function sheetAsCsv(rows: Sheet["rows"]): string {
+  const lines = rows.flatMap(({ line, values }, at) => {
     const empty = Math.min(Math.max(0, line - (rows[at - 1]?.line ?? 0) - 1), MAX_EMPTY_ROWS);
-    return `${"\n".repeat(empty)}${values.map(quoted).join(";")}\n`;
+    return [...Array.from({ length: empty }, () => []), values];
   });
-  return new TextEncoder().encode(lines.join(""));
+  return stringify(lines, { delimiter: ";" });
 }
 
 /**

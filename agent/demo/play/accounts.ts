@@ -13,6 +13,7 @@ import {
   type StreetModules,
 } from "../../app/accounts/street/streetAccounts.ts";
 import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
+import { csvText } from "../../core/ledger/reports/csv.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 
 const TOWN = "12345 Exampletown";
@@ -54,9 +55,9 @@ export async function bankStatement(modules: StreetModules): Promise<string> {
     .filter(({ billedCents }) => billedCents !== 0)
     .map(({ account, billedCents }) => [
       todayOf(accounting),
-      `"${street.tenants[householdOf(street, account).account]?.name.replaceAll('"', '""') ?? ""}"`,
+      street.tenants[householdOf(street, account).account]?.name ?? "",
       paymentReference(modules.context.roster.chainId, account),
-      (billedCents / 100).toFixed(2),
+      { figure: (billedCents / 100).toFixed(2) },
     ]);
-  return [["Date", "Name", "Reference", "Amount"], ...rows].map((row) => `${row.join(",")}\n`).join("");
+  return csvText([["Date", "Name", "Reference", "Amount"], ...rows]);
 }

@@ -3,6 +3,7 @@
  *
  * @source RFC 4180
  */
+import { stringify } from "#csv-stringify";
 import { coinsText } from "../../market/coins.ts";
 
 /** The separator between cells. Spreadsheets that expect a semicolon also expect a decimal comma. */
@@ -16,8 +17,12 @@ export type CsvCell =
   | { readonly coins: string | bigint }
   | { readonly figure: string };
 
-/** Matches text that a spreadsheet would evaluate as a formula. */
+/**
+ * Matches text that a spreadsheet would evaluate as a formula. The library's own guard misses a formula after a space.
+ */
 const FORMULA = /^\s*[=+\-@]|^[\t\r]/;
+/** A spreadsheet may split a cell at a different separator than ours and find a formula after it. */
+const INNER_FORMULA = /[,;\t]\s*[=+\-@]/;
 
 /** Matches the control characters other than tabs and line breaks, and those that override the direction of writing. */
 const CONTROLS = /(?![\t\r\n])[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
@@ -30,7 +35,15 @@ const CONTROLS = /(?![\t\r\n])[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
  * @param separator with a semicolon, numbers are written with a decimal comma
  */
 export function csvText(rows: readonly (readonly CsvCell[])[], separator: CsvSeparator = ","): string {
-  return rows.map((row) => `${row.map((cell) => cellText(cell, separator)).join(separator)}\r\n`).join("");
+  return stringify(
+    rows.map((row) => row.map((cell) => cellText(cell, separator))),
+    {
+      delimiter: separator,
+      record_delimiter: "\r\n",
+      quote_record_delimiter: true,
+      quoted_match: INNER_FORMULA,
+    },
+  );
 }
 
 function cellText(cell: CsvCell, separator: CsvSeparator): string {
@@ -40,8 +53,5 @@ function cellText(cell: CsvCell, separator: CsvSeparator): string {
     return separator === ";" ? figure.replace(".", ",") : figure;
   }
   const shown = cell.replace(CONTROLS, (found) => `\\u{${found.charCodeAt(0).toString(16)}}`);
-  const text = FORMULA.test(shown) ? `'${shown}` : shown;
-  // A spreadsheet may split the text at a different separator than ours and find a formula after it.
-  const needsQuotes = /["\r\n]|[,;\t]\s*[=+\-@]/.test(text) || text.includes(separator);
-  return needsQuotes ? `"${text.replaceAll('"', '""')}"` : text;
+  return FORMULA.test(shown) ? `'${shown}` : shown;
 }
