@@ -5,7 +5,7 @@
 
 import { createHash } from "node:crypto";
 import { realpath } from "node:fs/promises";
-import { createServer } from "node:net";
+import { takeLock } from "../../base/socketLock.ts";
 import { isAnswering } from "./apiSocket.ts";
 
 /** An agent's claim to a gateway. The claim does not prevent a second start; the ledger's lock does that. */
@@ -16,18 +16,14 @@ export type GatewayClaim = {
 };
 
 /**
- * Binds an abstract socket that is named after the data directory. The kernel frees the name when the process ends. An
- * agent of an older release, or in another network namespace, is recognised by its API socket.
- *
- * @source unix(7), "Abstract sockets"
+ * Takes a lock that is named after the data directory. An agent in another network namespace is recognised by its API
+ * socket.
  */
 export async function claimGateway(dataDirectory: string, apiSocket: string): Promise<GatewayClaim> {
   const directory = await realpath(dataDirectory).catch(() => dataDirectory);
-  const server = createServer((socket) => socket.destroy()).unref();
-  const isTaken = await new Promise<boolean>((resolve) => {
-    server.on("error", (error: NodeJS.ErrnoException) => resolve(error.code === "EADDRINUSE"));
-    server.listen(`\0edso-${createHash("sha256").update(directory).digest("hex")}`, () => resolve(false));
-  });
-  const isAlone = !isTaken && !(await isAnswering(apiSocket).catch(() => false));
-  return { isAlone, end: () => void server.close() };
+  const name = `edso-${createHash("sha256").update(directory).digest("hex")}`;
+  // A system without abstract sockets must not prevent the start.
+  const release = await takeLock(name).catch(() => () => {});
+  const isAlone = release !== null && !(await isAnswering(apiSocket).catch(() => false));
+  return { isAlone, end: () => release?.() };
 }

@@ -66,7 +66,7 @@ export type Row = {
 export type Home = { readonly library: RegExp; readonly home: RegExp };
 
 const BASE = /^agent\/base\/(?!compat\.ts$)/;
-const TIMERS = /^agent\/base\/(ticks|timers)\.ts$/;
+const TIMERS = /^agent\/base\/(backOff|ticks|timers)\.ts$/;
 const CONTRACTS = /^agent\/(ports|api)\//;
 /** The operations, and the layers that they build on. */
 const APP = /^agent\/(app|history|config|input|files|core|codes)\//;
@@ -150,7 +150,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "services-imports",
     from: /^agent\/services\//,
-    may: [/^agent\/(codes|core|ports|services)\//, /^agent\/(history\/\w+|base\/(ticks|turns))\.ts$/],
+    may: [/^agent\/(codes|core|ports|services)\//, /^agent\/(history\/\w+|base\/(backOff|ticks|turns))\.ts$/],
     mayTypes: [/^agent\/api\//],
   },
   {
@@ -245,6 +245,7 @@ export const ROWS: readonly Row[] = [
     may: [
       /^deploy\//,
       /^agent\/(codes|core|files|input|config)\//,
+      /^agent\/base\/(backOff|socketLock)\.ts$/,
       /^agent\/app\/doctor\/nameFaults\.ts$/,
       /^agent\/adapters\/(systemd\/update(Report|KeyFiles)|machine\/webUi|signer\/keyFiles)\.ts$/,
       /^agent\/ui\/manual\/searchIndex\.ts$/,
@@ -295,6 +296,12 @@ export const HOMES: readonly Home[] = [
   { library: /^commander$/, home: /^agent\/(cli|region)\// },
   { library: /^csv-parse\/sync$/, home: /^agent\/input\/tableFile\.ts$/ },
   { library: /^jschardet$/, home: /^agent\/input\/detectEncoding\.ts$/ },
+  // Not a package either: it is the library's build for Node or for a browser.
+  { library: /^#csv-stringify$/, home: /^agent\/(core\/ledger\/reports\/csv|input\/workbookTable)\.ts$/ },
+  { library: /^adm-zip$/, home: /^agent\/(input\/zipArchive|app\/accounts\/document\/zipFile)\.ts$/ },
+  { library: /^ibantools$/, home: /^agent\/input\/iban\.ts$/ },
+  { library: /^eventsource-parser$/, home: /^agent\/adapters\/http\/serverSentEvents\.ts$/ },
+  { library: /^temporal-polyfill(\/|$)/, home: /^agent\/input\/localTime\.ts$/ },
   { library: /^sax$/, home: /^agent\/input\/xmlElements\.ts$/ },
   { library: /^yaml$/, home: /^agent\/(config|input)\// },
   {
