@@ -3,7 +3,7 @@
  *
  * @source evcc, server/http_site_handler.go, `stateHandler`
  */
-import type { IncomingMessage } from "node:http";
+import { failureText, readResponse, sendRequest, urlBelow, withTimeLimit } from "../../base/httpRequest.ts";
 import type { ConnectionProbes } from "../../ports/connectionProbes.ts";
 import type { Evcc, EvccAnswer } from "../../ports/evcc.ts";
 import { badAnswer, readEvccState } from "./evccState.ts";
@@ -23,40 +23,25 @@ export type EvccOptions = {
 /** Returns a client that sends only GET requests, and only to the given URL. It follows no redirect. */
 export function evccClient({ url, timeoutMs = TIMEOUT_MS }: EvccOptions): Evcc {
   return {
-    read: async () => {
-      const signal = AbortSignal.timeout(timeoutMs);
-      try {
-        return await answerOf(await send(url, signal));
-      } catch (error) {
-        const { code = "no error code" } = error as NodeJS.ErrnoException;
-        const why = signal.aborted ? "did not answer in time" : `cannot be reached (${code})`;
-        return { kind: "failed", code: "EVCC_UNREACHABLE", why };
-      }
-    },
+    read: () =>
+      withTimeLimit(
+        { timeoutMs },
+        (signal) => askEvcc(url, signal),
+        (failure) => ({ kind: "failed", code: "EVCC_UNREACHABLE", why: failureText(failure) }),
+      ),
   };
 }
 
-export const probeEvcc: ConnectionProbes["evcc"] = async (url, signal) => answerOf(await send(url, signal));
+export const probeEvcc: ConnectionProbes["evcc"] = askEvcc;
 
-async function send(url: string, signal: AbortSignal): Promise<IncomingMessage> {
-  const { get } = url.startsWith("https:") ? await import("node:https") : await import("node:http");
-  const options = { headers: { accept: "application/json", "user-agent": "edso" }, signal, agent: false };
-  return new Promise((resolve, reject) => {
-    get(`${url.replace(/\/+$/, "")}/api/state?jq=${FILTER}`, options, resolve).on("error", reject);
-  });
-}
-
-async function answerOf(response: IncomingMessage): Promise<EvccAnswer> {
+async function askEvcc(url: string, signal: AbortSignal): Promise<EvccAnswer> {
+  const headers = { accept: "application/json" };
+  const response = await sendRequest(urlBelow(url, `/api/state?jq=${FILTER}`), { headers, signal });
   if (response.statusCode !== 200) {
     response.destroy();
     return badAnswer(`HTTP status ${response.statusCode}`);
   }
-  const pieces: Buffer[] = [];
-  let bytes = 0;
-  for await (const piece of response) {
-    bytes += piece.length;
-    if (bytes > MAX_RESPONSE_BYTES) return badAnswer("a response that is far too long");
-    pieces.push(piece);
-  }
-  return readEvccState(Buffer.concat(pieces).toString("utf8"));
+
+  const body = await readResponse(response, MAX_RESPONSE_BYTES);
+  return body === null ? badAnswer("a response that is far too long") : readEvccState(body.toString("utf8"));
 }

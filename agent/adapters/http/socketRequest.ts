@@ -1,7 +1,9 @@
 /**
  * Sends one HTTP request to a running agent over its Unix socket. The response is limited in size and time.
  */
+
 import { type IncomingMessage, request } from "node:http";
+import { readResponse } from "../../base/httpRequest.ts";
 import { CODES } from "../../codes/codes.ts";
 import { ApiError } from "./apiError.ts";
 
@@ -84,23 +86,12 @@ export function open(
 }
 
 export async function readBody(target: SocketTarget, response: IncomingMessage): Promise<string> {
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  try {
-    for await (const chunk of response as AsyncIterable<Uint8Array>) {
-      bytes += chunk.length;
-      if (bytes > target.maxResponseBytes) {
-        throw new ApiError("API_MALFORMED", {
-          reason: "response too long",
-          maxBytes: target.maxResponseBytes,
-        });
-      }
-      chunks.push(chunk);
-    }
-  } catch (error) {
-    throw error instanceof ApiError ? error : unreachable(target, error);
-  }
-  return Buffer.concat(chunks).toString("utf8");
+  const maxBytes = target.maxResponseBytes;
+  const body = await readResponse(response, maxBytes).catch((error) =>
+    Promise.reject(unreachable(target, error)),
+  );
+  if (body === null) throw new ApiError("API_MALFORMED", { reason: "response too long", maxBytes });
+  return body.toString("utf8");
 }
 
 export function parse(text: string): unknown {

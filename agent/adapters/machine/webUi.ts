@@ -3,9 +3,10 @@
  *
  * @source systemctl(1), is-enabled; org.freedesktop.systemd1(5)
  */
+
 import { execFile } from "node:child_process";
-import { get } from "node:http";
 import { promisify } from "node:util";
+import { sendRequest } from "../../base/httpRequest.ts";
 import type { WebUiState } from "../../ports/machine.ts";
 
 const SHOW = [
@@ -43,10 +44,7 @@ export async function requestHealth(
 ): Promise<"answers" | "silent" | null> {
   const [, host = "127.0.0.1", port] = LISTEN.exec(shown) ?? [];
   if (port === undefined) return null;
-  return new Promise((resolve) => {
-    get(`http://${host}:${port}/healthz`, { agent: false, signal }, (response) => {
-      resolve(response.statusCode === 200 ? "answers" : "silent");
-      response.destroy();
-    }).on("error", () => resolve("silent"));
-  });
+  const response = await sendRequest(`http://${host}:${port}/healthz`, { signal }).catch(() => null);
+  response?.destroy();
+  return response?.statusCode === 200 ? "answers" : "silent";
 }

@@ -3,8 +3,10 @@
  *
  * @source https://docs.ntfy.sh/publish/
  */
+
 import { createHash } from "node:crypto";
 import type { IncomingMessage } from "node:http";
+import { failureText, sendRequest, withTimeLimit } from "../../base/httpRequest.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
 import type { ConnectionProbes } from "../../ports/connectionProbes.ts";
 import type { Notification, NotificationChannel } from "../../ports/notifications.ts";
@@ -38,23 +40,11 @@ export function httpChannel(options: HttpChannelOptions): NotificationChannel {
   const send = async (notification: Notification): Promise<string | null> => {
     const token = tokenFile === undefined ? undefined : tokenIn(tokenFile);
     if (token === null) return "the file notify.tokenFile cannot be read, or its first line is not a token";
-    const late = new AbortController();
-    const timer = setTimeout(() => late.abort(), timeoutMs);
-    try {
-      const { statusCode: status = 0 } = await post(
-        { url, format, token },
-        notification,
-        AbortSignal.any([stopped, late.signal]),
-      );
+    const deliver = async (signal: AbortSignal) => {
+      const { statusCode: status = 0 } = await post({ url, format, token }, notification, signal);
       return status >= 200 && status < 300 ? null : `the server answered with HTTP status ${status}`;
-    } catch (error) {
-      const { code = "no error code" } = error as NodeJS.ErrnoException;
-      return late.signal.aborted
-        ? "the server did not answer in time"
-        : `the server cannot be reached (${code})`;
-    } finally {
-      clearTimeout(timer);
-    }
+    };
+    return withTimeLimit({ timeoutMs, stopped }, deliver, (failure) => `the server ${failureText(failure)}`);
   };
   return { id: createHash("sha256").update(`${format} ${url}`).digest("hex"), send };
 }
@@ -91,20 +81,10 @@ async function post(
   signal: AbortSignal,
 ): Promise<Pick<IncomingMessage, "statusCode" | "headers">> {
   const { body, ...own } = format === "ntfy" ? ntfyRequest(notification) : webhookRequest(notification);
-  const headers = {
-    ...own.headers,
-    "user-agent": "edso",
-    ...(token && { authorization: `Bearer ${token}` }),
-  };
-  const { request } = url.startsWith("https:") ? await import("node:https") : await import("node:http");
-  return new Promise((resolve, reject) => {
-    request(url, { method: "POST", headers, signal, agent: false }, (response) => {
-      resolve(response);
-      response.destroy();
-    })
-      .on("error", reject)
-      .end(body);
-  });
+  const headers = { ...own.headers, ...(token && { authorization: `Bearer ${token}` }) };
+  const response = await sendRequest(url, { headers, body, signal });
+  response.destroy();
+  return response;
 }
 
 function tokenIn(path: string): string | null {

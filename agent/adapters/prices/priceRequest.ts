@@ -1,8 +1,7 @@
-/**
- * Sends one request to a price service. It uses Node's HTTP client, because `fetch` would keep a second HTTP
- * implementation in memory for one request a day.
- */
+/** Sends one request to a price service. */
+
 import type { IncomingMessage } from "node:http";
+import { failureText, readResponse, sendRequest, urlBelow, withTimeLimit } from "../../base/httpRequest.ts";
 import type { PriceAnswer } from "../../ports/prices.ts";
 import { invalidAnswer } from "./checkedPrices.ts";
 
@@ -24,26 +23,12 @@ export async function requestBody(
   { url, stopped, timeoutMs = TIMEOUT_MS }: PriceServiceOptions,
   path: string,
 ): Promise<string | PriceAnswer> {
-  const late = new AbortController();
-  const timer = setTimeout(() => late.abort(), timeoutMs);
-  try {
-    return await bodyOf(
-      await send(`${url.replace(/\/+$/, "")}/${path}`, AbortSignal.any([stopped, late.signal])),
-    );
-  } catch (error) {
-    const { code = "no error code" } = error as NodeJS.ErrnoException;
-    return down(late.signal.aborted ? "did not answer in time" : `cannot be reached (${code})`);
-  } finally {
-    clearTimeout(timer);
-  }
-}
-
-async function send(url: string, signal: AbortSignal): Promise<IncomingMessage> {
-  const { get } = url.startsWith("https:") ? await import("node:https") : await import("node:http");
-  const headers = { accept: "application/json", "user-agent": "edso" };
-  return new Promise((resolve, reject) => {
-    get(url, { headers, signal, agent: false }, resolve).on("error", reject);
-  });
+  const headers = { accept: "application/json" };
+  return withTimeLimit(
+    { timeoutMs, stopped },
+    async (signal) => bodyOf(await sendRequest(urlBelow(url, `/${path}`), { headers, signal })),
+    (failure) => down(failureText(failure)),
+  );
 }
 
 async function bodyOf(response: IncomingMessage): Promise<string | PriceAnswer> {
@@ -58,12 +43,8 @@ async function bodyOf(response: IncomingMessage): Promise<string | PriceAnswer> 
     return /^\d{1,9}$/.test(seconds) ? { ...failure, retryAfterMs: Number(seconds) * 1_000 } : failure;
   }
 
-  let body = Buffer.alloc(0);
-  for await (const piece of response) {
-    body = Buffer.concat([body, piece]);
-    if (body.length > MAX_RESPONSE_BYTES) return invalidAnswer("a response that is far too long");
-  }
-  return body.toString("utf8");
+  const body = await readResponse(response, MAX_RESPONSE_BYTES);
+  return body?.toString("utf8") ?? invalidAnswer("a response that is far too long");
 }
 
 function down(why: string): PriceAnswer & { readonly kind: "failed" } {

@@ -1,8 +1,7 @@
-/**
- * Sends one request to a regional service. It uses Node's HTTP client, because `fetch` would keep a second HTTP
- * implementation in memory.
- */
+/** Sends one request to a regional service. */
+
 import type { IncomingMessage } from "node:http";
+import { readResponse, sendRequest, urlBelow, withTimeLimit } from "../../base/httpRequest.ts";
 import type { LinkFailed, LinkFailure } from "../../ports/region.ts";
 
 /** The codes with which Node reports that it could not verify a certificate. */
@@ -34,24 +33,14 @@ export type ServiceResponse = Pick<IncomingMessage, "headers"> & {
 
 /** Contacts only the given URL, follows no redirect and keeps no connection open. It never rejects. */
 export async function askService(request: ServiceRequest): Promise<ServiceResponse | LinkFailed> {
-  const { url, timeoutMs, stopped } = request;
-  const ended = new AbortController();
-  const end = () => ended.abort();
-  const timer = setTimeout(end, timeoutMs);
-  stopped?.addEventListener("abort", end);
-  try {
-    stopped?.throwIfAborted();
-    const response = await send(request, ended.signal);
-    const body = await bodyOf(response, request.maxAnswerBytes);
-    return { kind: "responded", status: response.statusCode ?? 0, headers: response.headers, body };
-  } catch (error) {
-    return ended.signal.aborted
-      ? failed("SENDER_UNREACHABLE", "The regional service did not answer in time.")
-      : connectionFailure(error, new URL(url).hostname);
-  } finally {
-    clearTimeout(timer);
-    stopped?.removeEventListener("abort", end);
-  }
+  return withTimeLimit<ServiceResponse | LinkFailed>(
+    request,
+    (signal) => exchange(request, signal),
+    ({ isLate, error }) =>
+      isLate
+        ? failed("SENDER_UNREACHABLE", "The regional service did not answer in time.")
+        : connectionFailure(error, new URL(request.url).hostname),
+  );
 }
 
 /** Names the cause for which Node could not complete a request. */
@@ -85,28 +74,22 @@ export function failed(code: LinkFailure, says: string): LinkFailed {
   return { kind: "failed", code, says };
 }
 
-async function send(
-  { url, path, caPem, mediaType, body }: ServiceRequest,
+async function exchange(
+  { url, path, caPem, mediaType, body, maxAnswerBytes }: ServiceRequest,
   signal: AbortSignal,
-): Promise<IncomingMessage> {
-  const { request } = url.startsWith("https:") ? await import("node:https") : await import("node:http");
-  const headers = { ...(body && { "content-type": mediaType }), accept: mediaType, "user-agent": "edso" };
-  const method = body ? "POST" : "GET";
-  const options = { method, headers, signal, agent: false, ...(caPem !== null && { ca: caPem }) };
-  return new Promise((resolve, reject) => {
-    request(`${url.replace(/\/+$/, "")}${path}`, options, resolve)
-      .on("error", reject)
-      .end(body);
+): Promise<ServiceResponse> {
+  const headers = { ...(body && { "content-type": mediaType }), accept: mediaType };
+  const response = await sendRequest(urlBelow(url, path), {
+    headers,
+    body,
+    signal,
+    ...(caPem !== null && { ca: caPem }),
   });
-}
-
-async function bodyOf(response: IncomingMessage, maxBytes: number): Promise<Uint8Array | null> {
-  const pieces: Buffer[] = [];
-  let size = 0;
-  for await (const piece of response as AsyncIterable<Buffer>) {
-    size += piece.length;
-    if (size > maxBytes) return null;
-    pieces.push(piece);
-  }
-  return Uint8Array.from(Buffer.concat(pieces));
+  const answer = await readResponse(response, maxAnswerBytes);
+  return {
+    kind: "responded",
+    status: response.statusCode ?? 0,
+    headers: response.headers,
+    body: answer && Uint8Array.from(answer),
+  };
 }

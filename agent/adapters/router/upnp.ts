@@ -5,8 +5,10 @@
  *
  * @source UPnP Device Architecture 1.1, section 1.3.2; WANIPConnection:1, sections 2.4.16 to 2.4.18
  */
+
 import { createSocket } from "node:dgram";
 import { type IncomingMessage, type RequestOptions, request } from "node:http";
+import { readResponse } from "../../base/httpRequest.ts";
 
 /** The multicast address on which routers listen for searches. */
 const SSDP = { host: "239.255.255.250", port: 1900 } as const;
@@ -209,16 +211,6 @@ function ask({ url, method, headers, bodyFor }: Asked): Promise<Answer | null> {
 }
 
 async function readAnswer(response: IncomingMessage): Promise<Answer | null> {
-  const pieces: Buffer[] = [];
-  let length = 0;
-  try {
-    for await (const piece of response) {
-      length += piece.length;
-      if (length > MAX_ANSWER_BYTES) return null;
-      pieces.push(piece);
-    }
-  } catch {
-    return null;
-  }
-  return { status: response.statusCode ?? 0, body: Buffer.concat(pieces).toString("utf8") };
+  const body = await readResponse(response, MAX_ANSWER_BYTES).catch(() => null);
+  return body && { status: response.statusCode ?? 0, body: body.toString("utf8") };
 }

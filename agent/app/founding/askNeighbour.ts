@@ -2,7 +2,7 @@
  * The HTTP client for requests to neighbours. It limits the size of the response and does not follow
  * redirects.
  */
-import { request } from "node:http";
+import { readResponse, sendRequest } from "../../base/httpRequest.ts";
 import { CODES } from "../../codes/codes.ts";
 import { FoundingError } from "./foundingError.ts";
 import {
@@ -71,32 +71,28 @@ export function malformed({ host, port }: NeighbourAddress, why: string): Foundi
   );
 }
 
-function post(
+async function post(
   { host, port }: NeighbourAddress,
   path: string,
   body: Uint8Array,
 ): Promise<{ readonly status: number; readonly answer: Uint8Array }> {
-  const headers = { "content-type": CONTENT_TYPE, "content-length": body.length };
+  const headers = { "content-type": CONTENT_TYPE };
   const signal = AbortSignal.timeout(TIMEOUT_MS);
-  return new Promise((resolve, reject) => {
-    const fail = (cause: unknown) => reject(unreachable({ host, port }, cause));
-    const asked = request({ host, port, path, method: "POST", headers, signal, agent: false }, (response) => {
-      const chunks: Buffer[] = [];
-      let length = 0;
-      response.on("data", (chunk: Buffer) => {
-        length += chunk.length;
-        if (length > MAX_STREET_ANSWER_BYTES)
-          response.destroy(new Error(`its response is larger than ${MAX_STREET_ANSWER_BYTES} bytes`));
-        else chunks.push(chunk);
-      });
-      response.once("error", fail);
-      response.once("end", () =>
-        resolve({ status: response.statusCode ?? 0, answer: Uint8Array.from(Buffer.concat(chunks)) }),
-      );
+  try {
+    // A URL cannot hold the interface of a link-local address.
+    const response = await sendRequest(`http://neighbour${path}`, {
+      hostname: host,
+      port,
+      headers,
+      body,
+      signal,
     });
-    asked.once("error", fail);
-    asked.end(body);
-  });
+    const answer = await readResponse(response, MAX_STREET_ANSWER_BYTES);
+    if (answer === null) throw new Error(`its response is larger than ${MAX_STREET_ANSWER_BYTES} bytes`);
+    return { status: response.statusCode ?? 0, answer: Uint8Array.from(answer) };
+  } catch (cause) {
+    throw unreachable({ host, port }, cause);
+  }
 }
 
 function unreachable({ host, port }: NeighbourAddress, cause: unknown): FoundingError {

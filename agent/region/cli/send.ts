@@ -1,7 +1,5 @@
 /** Sends one HTTP request for a command. It follows no redirect, so a token never reaches another server. */
-import { once } from "node:events";
-import { type IncomingMessage, request as plainRequest } from "node:http";
-import { request as tlsRequest } from "node:https";
+import { readResponse, sendRequest } from "../../base/httpRequest.ts";
 import { RegionError } from "../regionError.ts";
 
 /** The longest that a command waits for an answer. */
@@ -38,13 +36,12 @@ export type Send = (outgoing: Outgoing) => Promise<Incoming>;
 export const send: Send = async ({ url, body, ...options }) => {
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   try {
-    const open = url.protocol === "https:" ? tlsRequest : plainRequest;
-    const request = open(url, { ...options, signal, agent: false });
-    // A server may answer and close before it has read the whole body. The answer counts then.
-    request.on("error", () => {}).end(body);
-    const [response] = (await once(request, "response")) as [IncomingMessage];
+    const response = await sendRequest(url.href, { ...options, body: body ?? undefined, signal });
+    const bytes = await readResponse(response, MAX_RESPONSE_BYTES);
+    if (bytes === null)
+      throw new RegionError("REGION_ANSWER_INVALID", { why: "the answer is larger than 256 MiB" });
     const { "content-type": type = "", "retry-after": retryAfter } = response.headers;
-    return { status: response.statusCode ?? 0, type, retryAfter, bytes: await bytesOf(response) };
+    return { status: response.statusCode ?? 0, type, retryAfter, bytes: new Uint8Array(bytes) };
   } catch (cause) {
     if (cause instanceof RegionError) throw cause;
     const { code = "", message } = cause as NodeJS.ErrnoException;
@@ -54,15 +51,3 @@ export const send: Send = async ({ url, body, ...options }) => {
     throw new RegionError("REGION_UNREACHABLE", detail);
   }
 };
-
-async function bytesOf(response: IncomingMessage): Promise<Uint8Array> {
-  const chunks: Buffer[] = [];
-  let length = 0;
-  for await (const chunk of response) {
-    length += chunk.length;
-    if (length > MAX_RESPONSE_BYTES)
-      throw new RegionError("REGION_ANSWER_INVALID", { why: "the answer is larger than 256 MiB" });
-    chunks.push(chunk);
-  }
-  return new Uint8Array(Buffer.concat(chunks));
-}
