@@ -1,8 +1,10 @@
 /**
  * Reads a bundle from a file or a URL. The server does not have to be trusted, because the bundle is signed.
  */
+
 import { createReadStream } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
+import { backOff } from "../../agent/base/backOff.ts";
 import { CODES } from "../../agent/codes/codes.ts";
 import { UpdateError } from "./updateError.ts";
 
@@ -69,7 +71,7 @@ async function* fetched(address: string, bounds: TransferBounds): AsyncGenerator
       if (error instanceof UpdateError) throw error;
       if (have > before) attempt = 1;
       if (attempt >= bounds.attempts || total.aborted) throw failed(address, error);
-      await sleep(bounds.pauseMs * 2 ** (attempt - 1));
+      await sleep(backOff(attempt - 1, bounds.pauseMs));
     }
   }
 }

@@ -3,6 +3,7 @@
  * comes back under another name. A TCP connection that the remote end closes is replaced without reporting an
  * outage. The port can also be lent to another process and reclaimed.
  */
+import { backOff } from "../../agent/base/backOff.ts";
 import { DriverError } from "../driverError.ts";
 import type { LineAddress } from "./lineAddress.ts";
 import { stableName } from "./stableName.ts";
@@ -59,7 +60,7 @@ export class PortKeeper<Connection extends PortSession> {
   /** The address used to open the device. It is replaced with a stable name once the device has been seen. */
   #address: LineAddress;
   #reopenTimer: NodeJS.Timeout | undefined;
-  #reopenDelayMs: number;
+  #reopenings = 0;
   #goneAtMs: number | null = null;
   #isLent = false;
   #isClosed = false;
@@ -67,7 +68,6 @@ export class PortKeeper<Connection extends PortSession> {
   constructor(options: PortKeeperOptions<Connection>) {
     this.#options = options;
     this.#address = options.address;
-    this.#reopenDelayMs = options.tuning.reopenFirstMs;
   }
 
   /** True while there is a connection or a TCP reconnect is in progress. */
@@ -192,11 +192,11 @@ export class PortKeeper<Connection extends PortSession> {
     this.#connection = null;
     this.#options.onLost(error);
 
-    const { reopenFirstMs, stableAfterMs } = this.#options.tuning;
+    const { stableAfterMs } = this.#options.tuning;
     const hasLived = performance.now() - this.#openedAtMs >= stableAfterMs;
     // The delay is reset only after a stable connection. A port that fails right after each reopening is
     // retried, and reported, less and less often.
-    if (hasLived) this.#reopenDelayMs = reopenFirstMs;
+    if (hasLived) this.#reopenings = 0;
     if (hasLived && this.#options.address.kind !== "serial") this.#startRenewal(error);
     else this.#startReopening(error);
   }
@@ -229,8 +229,9 @@ export class PortKeeper<Connection extends PortSession> {
   }
 
   #scheduleReopening(): void {
-    const delayMs = this.#reopenDelayMs;
-    this.#reopenDelayMs = Math.min(2 * delayMs, this.#options.tuning.reopenMostMs);
+    const { reopenFirstMs, reopenMostMs } = this.#options.tuning;
+    const delayMs = backOff(this.#reopenings, reopenFirstMs, reopenMostMs);
+    this.#reopenings += 1;
     this.#reopenTimer = setTimeout(() => void this.#reopen(), delayMs);
   }
 

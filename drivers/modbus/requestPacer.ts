@@ -2,6 +2,7 @@
  * Decides how long to pause before a request, how long to wait for a response, and when to give up on a
  * connection.
  */
+import { backOff } from "../../agent/base/backOff.ts";
 import type { DriverError } from "../driverError.ts";
 import type { BusOptions, BusTask } from "./busOptions.ts";
 import { type LineRequest, roundTripCharacters } from "./lineRequest.ts";
@@ -46,7 +47,7 @@ export class RequestPacer {
   gapMs({ unitId, definition: { timing } }: BusTask, attempt: number, isJustConnected: boolean): number {
     const { settings, tuning } = this.#options;
     const gapMs = this.#isChange(unitId) ? tuning.unitChangeGapMs : timing.gapMs;
-    const quietMs = this.#hasFailed ? tuning.quietAfterFailureMs * 2 ** Math.max(0, attempt - 2) : 0;
+    const quietMs = this.#hasFailed ? backOff(Math.max(0, attempt - 2), tuning.quietAfterFailureMs) : 0;
     const wakingMs = isJustConnected ? (timing.afterConnectMs ?? 0) : 0;
 
     // All pauses are counted from the last activity on the bus, so the longest one satisfies the others.

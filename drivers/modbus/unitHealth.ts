@@ -3,6 +3,7 @@
  * every read. So it is queried last and without retries, and its low-priority requests are rejected for an
  * increasing back-off period.
  */
+import { backOff } from "../../agent/base/backOff.ts";
 import type { DriverErrorCode } from "../driverError.ts";
 
 /** When a meter counts as defective, and how long its back-off lasts. */
@@ -47,7 +48,7 @@ export function afterFailure(
   const failures = health.failures + 1;
   const doublings = failures - tuning.restAfterFailures;
   if (doublings < 0) return { failures, restsUntilMs: 0 };
-  return { failures, restsUntilMs: nowMs + Math.min(tuning.restFirstMs * 2 ** doublings, tuning.restMostMs) };
+  return { failures, restsUntilMs: nowMs + backOff(doublings, tuning.restFirstMs, tuning.restMostMs) };
 }
 
 /** Returns whether a unit has failed too many times in a row. */

@@ -2,7 +2,9 @@
  * Keeps a region open for as long as its database allows. It waits for a database that is down, migrates one that is
  * older, stops using one that a newer release has changed, and knows the cause while the region is not ready.
  */
+
 import { isDeepStrictEqual } from "node:util";
+import { backOff } from "../../base/backOff.ts";
 import { pause } from "../../cli/shared/terminal/terminal.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Database } from "../database/database.ts";
@@ -75,10 +77,13 @@ export class RegionSupervisor<Started extends Running> {
 
   async #watch(): Promise<void> {
     const { signal } = this.#stopping;
-    for (let retryMs: number = RETRY_MS.first; ; ) {
-      await pause(this.#failure === null ? CHECK_EVERY_MS : retryMs, signal);
+    for (let retries = 0; ; ) {
+      await pause(
+        this.#failure === null ? CHECK_EVERY_MS : backOff(retries, RETRY_MS.first, RETRY_MS.most),
+        signal,
+      );
       if (signal.aborted) return;
-      retryMs = this.#failure === null ? RETRY_MS.first : Math.min(2 * retryMs, RETRY_MS.most);
+      retries = this.#failure === null ? 0 : retries + 1;
       await this.#check();
     }
   }

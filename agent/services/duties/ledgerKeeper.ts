@@ -6,6 +6,7 @@
  */
 
 import type { DiskUsageView } from "../../api/history.ts";
+import { backOff } from "../../base/backOff.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { blockHash } from "../../core/ledger/blocks/block.ts";
 import { encodedBlockProtocolVersion } from "../../core/ledger/blocks/blockProtocolVersion.ts";
@@ -198,7 +199,8 @@ export class LedgerKeeper {
       logger.info("ledger.refilled", { base: store.base });
       this.#pastFailures = 0;
     } else {
-      this.#pastDueMs = clock.monotonicMs() + PAST_WAIT_MS * 2 ** Math.min(this.#pastFailures, MAX_DOUBLINGS);
+      this.#pastDueMs =
+        clock.monotonicMs() + backOff(Math.min(this.#pastFailures, MAX_DOUBLINGS), PAST_WAIT_MS);
       this.#pastFailures += 1;
     }
   }

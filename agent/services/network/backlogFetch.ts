@@ -4,6 +4,7 @@
  *
  * @source docs/reference/protocol/standstill.md, "Fetching the readings"
  */
+import { backOff } from "../../base/backOff.ts";
 import { answerTimeoutMs, longestRoundMs } from "../../core/consensus/timing.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { MemberId } from "../../core/membership/address.ts";
@@ -104,7 +105,7 @@ export class BacklogFetch {
     if (emptyMs >= this.#refillMs()) consensus.standstill.noteDelivered(neighbour.id, last);
 
     // The second check sends the next request, if readings are still missing.
-    const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** attempts.count, LONGEST_PAUSE_MS);
+    const pauseMs = backOff(attempts.count, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
     const resume = () => {
       this.#busy.delete(neighbour.id);
       consensus.standstill.check();

@@ -4,6 +4,7 @@
  * @source docs/concepts/privacy.md, "The directory"
  */
 
+import { backOff } from "../../base/backOff.ts";
 import { contextAt } from "../../core/ledger/state/context.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
 import { aliasesIn } from "../../core/membership/aliases.ts";
@@ -67,7 +68,7 @@ export class DirectoryKeeper {
   readonly #missing = new Set<string>();
   #stops: readonly Cancel[] = [];
   #cancel: Cancel = () => {};
-  #pauseMs: number = PAUSE_MS.first;
+  #retries = 0;
   #isAsking = false;
   #kept: Promise<void> = Promise.resolve();
 
@@ -112,7 +113,7 @@ export class DirectoryKeeper {
     this.#directory.evictUnused(inUse);
     if (this.#missing.size > MAX_PLAIN_NAMES) this.#missing.clear();
     for (const alias of [...inUse, ...stated]) this.#missing.add(alias);
-    this.#pauseMs = PAUSE_MS.first;
+    this.#retries = 0;
     this.#askIn(0);
   }
 
@@ -134,8 +135,8 @@ export class DirectoryKeeper {
     this.#isAsking = true;
     for (const { peerId } of linked) if (this.#isWanting()) await this.#ask(peerId);
     this.#isAsking = false;
-    this.#askIn(this.#pauseMs);
-    if (linked.length > 0) this.#pauseMs = Math.min(2 * this.#pauseMs, PAUSE_MS.longest);
+    this.#askIn(backOff(this.#retries, PAUSE_MS.first, PAUSE_MS.longest));
+    if (linked.length > 0) this.#retries += 1;
   }
 
   async #ask(peerId: string): Promise<void> {

@@ -4,7 +4,9 @@
  *
  * @source docs/guides/maintenance.md, "Get a message when something fails"
  */
+
 import type { FaultView } from "../../api/health.ts";
+import { backOff } from "../../base/backOff.ts";
 import { onTick } from "../../base/ticks.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -131,7 +133,7 @@ export class Notifier {
     if (why !== null) {
       if (this.#failures === 0 && !this.#isStopped)
         logger.warn("notification.failed", { code: "NOTIFY_FAILED", why });
-      this.#retryAtMs = clock.monotonicMs() + Math.min(MAX_RETRY_MS, (CHECK_MS / 2) * 2 ** this.#failures);
+      this.#retryAtMs = clock.monotonicMs() + backOff(this.#failures, CHECK_MS / 2, MAX_RETRY_MS);
       this.#failures += 1;
       return false;
     }

@@ -2,6 +2,7 @@
  * Fetches day-ahead prices while the policy names a bidding zone and this gateway as the publisher. It sends a
  * request only when a price is missing that the auction should have set, which is usually once a day.
  */
+import { backOff } from "../../base/backOff.ts";
 import { zoneFault } from "../../core/market/biddingZones.ts";
 import { type Span, spansOfTimes, spansWithin } from "../../core/market/priceSpans.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../core/units.ts";
@@ -136,7 +137,7 @@ export class PriceFetcher {
     const wanted = this.#publisher.isCurrent() ? this.#wanted(this.#dueUntilMs()) : null;
     if (wanted?.obstacle !== null) return false;
 
-    const pauseMs = Math.min(PAUSE_MS.longest, PAUSE_MS.first * 2 ** this.#attempts++);
+    const pauseMs = backOff(this.#attempts++, PAUSE_MS.first, PAUSE_MS.longest);
     try {
       for (const service of this.#services) {
         if (clock.monotonicMs() >= service.notBeforeMs) await this.#ask(service, wanted.zone, pauseMs);

@@ -1,5 +1,7 @@
 /** A task that runs when its inputs change, and is retried with exponential backoff until it succeeds. */
 
+import { backOff } from "../../base/backOff.ts";
+
 /** The longest backoff: one day of 15-minute intervals. */
 const MAX_WAIT_BLOCKS = 96;
 
@@ -14,13 +16,14 @@ export type BackoffTask = (facts: string, work: () => Promise<boolean>) => Promi
 /** Creates a task that is due immediately. */
 export function backoffTask(): BackoffTask {
   let doneFor: string | null = null;
-  let waitBlocks = 1;
+  let retries = 0;
   let leftBlocks = 0;
   return async (facts, work) => {
     leftBlocks -= 1;
     if (facts === doneFor && leftBlocks > 0) return;
-    waitBlocks = facts === doneFor ? Math.min(2 * waitBlocks, MAX_WAIT_BLOCKS) : 1;
-    [doneFor, leftBlocks] = [facts, waitBlocks];
+    retries = facts === doneFor ? retries + 1 : 0;
+    doneFor = facts;
+    leftBlocks = backOff(retries, 1, MAX_WAIT_BLOCKS);
     if (await work()) leftBlocks = Number.POSITIVE_INFINITY;
   };
 }

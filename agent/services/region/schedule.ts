@@ -3,6 +3,7 @@
  *
  * @source docs/reference/region/sender.md, "Who uploads, and when"
  */
+import { backOff } from "../../base/backOff.ts";
 import { candidates } from "../../core/consensus/candidates.ts";
 import type { Hash } from "../../core/hash.ts";
 import { contextOfNext, type LedgerContext, seatingOf } from "../../core/ledger/state/context.ts";
@@ -74,6 +75,6 @@ export function delayMs({ chainId, intervalMs, rank, isSubstitute }: Turn, chanc
  * @param chance a random number in [0, 1), which spreads the streets that return after an outage
  */
 export function retryMs(failures: number, chance: number, retryAfterMs = 0): number {
-  const shortest = Math.min(RETRY_MS.longest / 2, RETRY_MS.first * 2 ** (failures - 1));
+  const shortest = backOff(failures - 1, RETRY_MS.first, RETRY_MS.longest / 2);
   return Math.max(shortest, Math.min(MAX_RETRY_AFTER_MS, retryAfterMs)) + Math.floor(shortest * chance);
 }

@@ -11,6 +11,7 @@
  * @source docs/reference/protocol/recovery.md, "Full, read-only and failing disks"
  */
 
+import { backOff } from "../../base/backOff.ts";
 import { onTick } from "../../base/ticks.ts";
 import { DISK_ERROR_ADVICE } from "../../codes/advice.ts";
 import { CODES } from "../../codes/codes.ts";
@@ -166,7 +167,7 @@ export class DiskGuard {
   #isRenewalDue(): boolean {
     if (this.#failedAtMs === null) return false;
     const { clock, failedRuns } = this.#modules;
-    const waitMs = RENEW_MS * 2 ** Math.min(failedRuns, MAX_DOUBLINGS);
+    const waitMs = backOff(Math.min(failedRuns, MAX_DOUBLINGS), RENEW_MS);
     return clock.monotonicMs() - this.#failedAtMs >= waitMs;
   }
 

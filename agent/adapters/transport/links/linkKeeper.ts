@@ -8,6 +8,7 @@
 import { setMaxListeners } from "node:events";
 import type { Connection } from "@libp2p/interface";
 import type { Multiaddr } from "@multiformats/multiaddr";
+import { backOff } from "../../../base/backOff.ts";
 import { onTick } from "../../../base/ticks.ts";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
@@ -255,6 +256,6 @@ export class LinkKeeper {
  * gateways of a street do not all dial at the same time.
  */
 function backOffMs(attempts: number): number {
-  const ceilingMs = Math.min(MAX_BACK_OFF_MS, FIRST_BACK_OFF_MS * 2 ** attempts);
+  const ceilingMs = backOff(attempts, FIRST_BACK_OFF_MS, MAX_BACK_OFF_MS);
   return ceilingMs * (0.5 + Math.random() / 2);
 }

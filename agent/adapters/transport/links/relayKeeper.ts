@@ -5,6 +5,7 @@
  */
 
 import type { Multiaddr } from "@multiformats/multiaddr";
+import { backOff } from "../../../base/backOff.ts";
 import { onTick } from "../../../base/ticks.ts";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
@@ -184,7 +185,7 @@ export class RelayKeeper {
       return true;
     } catch (error) {
       const times = (this.#failed.get(key)?.times ?? 0) + 1;
-      const delayMs = Math.min(MAX_BACK_OFF_MS, FIRST_BACK_OFF_MS * 2 ** (times - 1));
+      const delayMs = backOff(times - 1, FIRST_BACK_OFF_MS, MAX_BACK_OFF_MS);
       this.#failed.set(key, { untilMs: clock.monotonicMs() + delayMs, times });
       logger.debug(`${event}-failed`, {
         peerId,
