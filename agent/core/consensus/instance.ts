@@ -1,12 +1,27 @@
 /**
- * The pure state machine that agrees on one block. Its inputs are messages, timeouts and the results of
- * earlier requests. Its outputs are data that describes actions, which the service performs in order. It
- * orders opaque hashes and knows nothing about the contents of a block.
+ * The pure state machine that agrees on one block. Begin here to read this folder.
  *
- * The safety rules of an honest voter are marked where they are enforced: S1 and S2 in `step.ts`
- * (`sendVote`), S3 in `proposal.ts` (`refusalOfProposal`), and S4 in `decision.ts` (`tryCommit`). The code
- * that starts instances must enforce S5: vote at a height only after the previous height is durably
- * committed.
+ * Every gateway can recompute a block, so no vote is needed to find out whether it is correct. But the gateways
+ * may have received different readings, and fewer than a third of the voters may crash or lie. They must still
+ * store the same block at each height, and never take one back.
+ *
+ * The method is QBFT. A height runs in rounds, and each round has one proposer, the DSO:
+ *
+ * 1. The DSO proposes a block, and each voter that finds it valid sends PREPARE (`proposal.ts`).
+ * 2. A voter with a quorum of PREPAREs sends COMMIT. A quorum of COMMITs from one round decides the block
+ *    (`decision.ts`).
+ * 3. If the block is invalid or late, the voters send ROUND_CHANGE with the last block that they prepared
+ *    (`roundChange.ts`), and the next candidate takes office (`candidates.ts`).
+ * 4. The new DSO must propose the latest of those blocks again (`justification.ts`). Any two quorums share an
+ *    honest voter, so no later round can replace a block that may have been decided.
+ *
+ * The inputs are messages, timeouts and the results of earlier requests. The outputs are data that describes
+ * actions, which the service performs in order. The machine orders opaque hashes and knows nothing about the
+ * contents of a block.
+ *
+ * The safety rules of an honest voter are marked where they are enforced: S1 and S2 in `step.ts` (`sendVote`),
+ * S3 in `proposal.ts` (`refusalOfProposal`), and S4 in `decision.ts` (`tryCommit`). The code that starts
+ * instances must enforce S5: vote at a height only after the previous height is durably committed.
  *
  * @source EEA QBFT v1; docs/reference/protocol/consensus.md, "Deciding a block"
  */

@@ -1,6 +1,16 @@
 /**
- * Owns every signed change from its acceptance to its outcome. A change is stored before it is acknowledged or
- * sent, held back until a block can take it, and offered again after every start.
+ * Owns every signed change from its acceptance to its outcome. Begin here to read this folder.
+ *
+ * A person signs a change once and then leaves, but a block may not take it for hours: blocks have limited room,
+ * the power can fail, and another gateway can use the same sequence number. The change must then apply exactly
+ * once, or be reported as refused.
+ *
+ * 1. A change is checked (`validateSubmitted.ts`), and stored before it is acknowledged or sent.
+ * 2. The waiting changes are applied to predicted blocks (`forecast.ts`). One that would have no effect is
+ *    refused at once. The others are held back until the next block can take them (`schedule.ts`), and are
+ *    offered again after every start.
+ * 3. The outcome is read from the ledger (`outcomes.ts`). A change counts as refused only when no block can
+ *    apply it any more, so that signing it again never applies it twice.
  *
  * @source docs/reference/changes.md
  */

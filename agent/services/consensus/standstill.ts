@@ -1,9 +1,21 @@
 /**
- * Decides how long the street waits for readings after a standstill. An interval that is closed without a home's
- * reading can never be traded for that home, so the backlog is closed only once the readings have been fetched.
+ * Decides how long the street waits for readings after a standstill.
  *
- * Each gateway is waited for at most {@link standstillWaitMs} in all. The time is counted for each gateway
- * separately, so that a silent or lying one cannot use up the time that the others need.
+ * A street without a quorum makes no blocks, but its gateways keep metering. An interval that is closed without
+ * a home's reading can never be traded for that home. If the DSO closed the overdue intervals as soon as a
+ * quorum returned, most readings would still be in their authors' outboxes. If it waited for all of them, one
+ * absent home would stop the street.
+ *
+ * The street therefore waits, but for a limited time:
+ *
+ * 1. A standstill begins when the oldest open interval is overdue by more than a failed round explains.
+ * 2. Once a quorum is present (`quorumWatch.ts`), each check lists the gateways whose readings the next block
+ *    lacks (`backlog.ts`), and has those readings fetched.
+ * 3. While a gateway is awaited, the DSO does not propose, and the voters postpone their round timeout.
+ * 4. Each gateway is waited for at most {@link standstillWaitMs} in all. The time is counted for each gateway
+ *    separately, so that a silent or lying one cannot use up the time that the others need.
+ *
+ * These rules decide only when a block is proposed, and never whether it is valid.
  *
  * @source docs/reference/protocol/standstill.md
  */
@@ -41,8 +53,8 @@ export type ReadingsWait = {
   readonly leftMs: number;
 };
 
-/** What one standstill has cost and yielded for one gateway. */
-type Account = {
+/** How long the street has waited for one gateway in this standstill, and what it has received. */
+type GatewayWait = {
   waitedMs: number;
   /** How long the gateway has been online behind a neighbour without a further reading arriving. */
   quietMs: number;
@@ -66,7 +78,7 @@ export class Standstill {
   readonly #modules: StandstillModules;
   readonly #quorum: QuorumWatch;
   /** Null unless there is a standstill. */
-  #accounts: Map<MemberId, Account> | null = null;
+  #waits: Map<MemberId, GatewayWait> | null = null;
   /** The height of the last block before the standstill. */
   #headAtStart: Height | null = null;
   /** Null unless there is a standstill and a quorum is present. */
@@ -94,7 +106,7 @@ export class Standstill {
     this.#checked = null;
     this.#awaitedDso = null;
     this.#waitedUntilMs = null;
-    if (isBehind) this.#accounts = null;
+    if (isBehind) this.#waits = null;
     else this.check();
   }
 
@@ -121,7 +133,7 @@ export class Standstill {
     if (quorum.isBack && previous === null) this.#begin();
     if (!quorum.isPresent) return;
 
-    const backlog = backlogOf(this.#modules, nowMs, (id) => this.#account(id).deliveredThrough);
+    const backlog = backlogOf(this.#modules, nowMs, (id) => this.#waitFor(id).deliveredThrough);
     if (previous !== null) this.#count(previous, atMs, backlog);
     const awaited = backlog.lacking.filter(
       ({ gateway, isUrgent }) => isUrgent && this.#leftMs(gateway.id) > 0,
@@ -140,7 +152,7 @@ export class Standstill {
   closableIntervals(hasTransactions: boolean): number {
     const { state } = this.#modules.ledger;
     this.check();
-    if (this.#accounts === null) return Number.POSITIVE_INFINITY;
+    if (this.#waits === null) return Number.POSITIVE_INFINITY;
     if (this.#checked === null || this.#checked.awaited.length > 0) return 0;
 
     // Transactions take effect after the intervals of their block. Those that have waited through the standstill,
@@ -174,7 +186,7 @@ export class Standstill {
     this.#awaitedDso = null;
     if (this.#checked === null || dso === undefined || !isInRound || this.#leftMs(dso.id) <= 0) return null;
 
-    this.#charge(dso, timeoutMs);
+    this.#addWaitingTime(dso, timeoutMs);
     this.#awaitedDso = dso;
     this.#waitedUntilMs = clock.monotonicMs();
     return this.#waitedUntilMs;
@@ -182,8 +194,8 @@ export class Standstill {
 
   /** Records that a gateway has no further readings up to an interval. */
   noteDelivered(gateway: MemberId, through: IntervalIndex): void {
-    const account = this.#account(gateway);
-    account.deliveredThrough = Math.max(account.deliveredThrough, through);
+    const wait = this.#waitFor(gateway);
+    wait.deliveredThrough = Math.max(wait.deliveredThrough, through);
   }
 
   /** Returns what the street was waiting for at the last check, or null. */
@@ -201,62 +213,62 @@ export class Standstill {
    * explains, and it lasts until no interval is due.
    */
   #follow(overdueMs: number): boolean {
-    if (overdueMs < 0) this.#accounts = null;
-    else if (overdueMs > OVERDUE_ROUNDS * this.#longestRoundMs() && this.#accounts === null) this.#begin();
-    return this.#accounts !== null;
+    if (overdueMs < 0) this.#waits = null;
+    else if (overdueMs > OVERDUE_ROUNDS * this.#longestRoundMs() && this.#waits === null) this.#begin();
+    return this.#waits !== null;
   }
 
   #begin(): void {
-    this.#accounts = new Map();
+    this.#waits = new Map();
     this.#headAtStart = this.#modules.ledger.state.height;
   }
 
-  /** Adds the time since the previous check to the account of each gateway that was awaited then. */
+  /** Adds the time since the previous check to the wait for each gateway that was awaited then. */
   #count(previous: Checked, atMs: number, backlog: Backlog): void {
     const workMs = Math.max(0, backlog.readings - previous.backlog.readings) * READING_MS;
     const passedMs = Math.max(0, atMs - previous.atMs - workMs);
     const { keeper } = this.#modules.instance();
 
     for (const { gateway, link, from } of previous.awaited) {
-      this.#charge(gateway, passedMs);
+      this.#addWaitingTime(gateway, passedMs);
       this.#waitedUntilMs = atMs;
 
       // A gateway behind a neighbour cannot be asked whether it has more. If a vote shows that it has all blocks,
       // and no further reading comes within the longest round, it was not metering then.
-      const account = this.#account(gateway.id);
-      account.hasVoted ||= (keeper.voters.get(gateway.id)?.rounds.size ?? 0) > 0;
+      const wait = this.#waitFor(gateway.id);
+      wait.hasVoted ||= (keeper.voters.get(gateway.id)?.rounds.size ?? 0) > 0;
       const isUnchanged = backlog.lacking.some((one) => one.gateway.id === gateway.id && one.from === from);
-      account.quietMs = isUnchanged && link === "heard" && account.hasVoted ? account.quietMs + passedMs : 0;
-      if (account.quietMs > this.#longestRoundMs()) {
-        account.quietMs = 0;
+      wait.quietMs = isUnchanged && link === "heard" && wait.hasVoted ? wait.quietMs + passedMs : 0;
+      if (wait.quietMs > this.#longestRoundMs()) {
+        wait.quietMs = 0;
         this.noteDelivered(gateway.id, backlog.last);
       }
     }
   }
 
-  #charge({ id, name }: RosterMember, forMs: number): void {
-    const account = this.#account(id);
-    account.waitedMs += forMs;
+  #addWaitingTime({ id, name }: RosterMember, forMs: number): void {
+    const wait = this.#waitFor(id);
+    wait.waitedMs += forMs;
     if (this.#leftMs(id) <= 0)
       this.#modules.logger.warn("standstill.wait-over", {
         member: name,
-        waitedMs: Math.round(account.waitedMs),
+        waitedMs: Math.round(wait.waitedMs),
       });
   }
 
-  #account(gateway: MemberId): Account {
-    const account = this.#accounts?.get(gateway) ?? {
+  #waitFor(gateway: MemberId): GatewayWait {
+    const wait = this.#waits?.get(gateway) ?? {
       waitedMs: 0,
       quietMs: 0,
       hasVoted: false,
       deliveredThrough: -1,
     };
-    this.#accounts?.set(gateway, account);
-    return account;
+    this.#waits?.set(gateway, wait);
+    return wait;
   }
 
   #leftMs(gateway: MemberId): number {
-    return standstillWaitMs(this.#modules.context.genesis.intervalMs) - this.#account(gateway).waitedMs;
+    return standstillWaitMs(this.#modules.context.genesis.intervalMs) - this.#waitFor(gateway).waitedMs;
   }
 
   #longestRoundMs(): number {

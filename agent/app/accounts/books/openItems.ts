@@ -1,5 +1,20 @@
 /**
- * Sets an account's bills, credit notes and payments off against each other, and finds what stays open.
+ * Sets an account's bills, credit notes and payments off against each other, and finds what stays open. Begin
+ * here to read this folder.
+ *
+ * A balance does not say which bill is unpaid, or how much a direct debit may collect. People pay in parts or in
+ * advance, banks return debits, and bills are corrected. No assignment is stored, because each of these would
+ * outdate it. The items are derived from the bills, the movements and the SEPA orders whenever they are needed:
+ *
+ * 1. Each bill and each movement becomes an item. One more item holds whatever else the newest bill's closing
+ *    balance includes, so that the items add up to the account's balance.
+ * 2. Items that name each other are cleared first: a return with its payment, and an order's payment with its
+ *    bill (`linkOrders.ts`).
+ * 3. The remaining debts and credits are cleared oldest first. Those that the closing balance includes come
+ *    before the later ones.
+ *
+ * Only the open amount that a bill shows may be collected or paid out. The SEPA files, the journal and the
+ * review all build on these items.
  *
  * @source docs/reference/accounts.md, "Items"
  */

@@ -1,6 +1,24 @@
 /**
  * Validates and settles one interval, from the readings in a block to the market's outcome and the resulting
- * state.
+ * state. Begin here to read this folder.
+ *
+ * The street cannot wait for a missing reading, and an interval never changes once a block has closed it. Yet
+ * the energy of a home that was offline must still be paid for, exactly once, and every gateway must compute the
+ * same bytes. All amounts are therefore integers, and energy takes one of three ways:
+ *
+ * - The energy of a timely reading is traded. `statedEnergy.ts` turns the readings into positions, the market
+ *   matches and prices them, and the result is posted to the accounts. A member without a reading is listed as
+ *   missing, which leaves a gap.
+ * - The part of a timely reading that does not belong in the market, such as arrears, becomes an adjustment
+ *   (`correct.ts`).
+ * - A late reading covers a gap. A later block settles it as a correction against the supplier, or against the
+ *   imbalance account of an island (`lateSection.ts`), so no neighbour's closed trades change.
+ *
+ * A site adds two steps. The difference to its main meter is allocated before the market runs
+ * (`allocateMeterDifference.ts`), and each metering point's amount is passed on to a tenant's account afterwards
+ * (`chargeAccounts.ts`). `../blocks/assemble.ts` has the order of all steps in a block.
+ *
+ * @source docs/reference/protocol/settlement.md
  */
 import { applyPostings, balanceOf, type Money } from "../../market/accounts.ts";
 import { type BalanceInput, type IntervalOutcome, isAllCharged } from "../../market/balance.ts";
