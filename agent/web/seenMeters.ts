@@ -47,7 +47,7 @@ export function foundMeterOf(
     unitId,
     ...(isChannel && { isChannel }),
     kinds: definitions.map((id) => {
-      const name = (isHttpMeter(id) && device.model) || nameOf(id, known);
+      const name = (isHttpMeter(id) && device.model) || makerAndModel(id, known);
       const cautions = known.find((one) => one.id === id)?.cautions ?? [];
       return { id, name, names: modelNames(name), ...(cautions.length > 0 && { cautions }) };
     }),
@@ -85,7 +85,7 @@ function countersOf({ samples, device }: Seen): NonNullable<FoundMeter["counters
 }
 
 /** Returns the maker and model of a definition. */
-export function nameOf(id: string, known: readonly MeterDefinitionInfo[]): string {
+export function makerAndModel(id: string, known: readonly MeterDefinitionInfo[]): string {
   const found = known.find((definition) => definition.id === id);
   if (found === undefined) return id;
   // One definition for HTTP covers a family of devices, which its model describes in English.

@@ -269,7 +269,7 @@ function namesOf(identification: Identification): readonly Names[] {
       return identification.meters.map((meter) => named(meter, identification.by));
     case "likely": {
       const { definitionIds, meterSerial, inverter } = identification;
-      const model = definitionIds.length === 1 ? nameOf(definitionIds[0]) : null;
+      const model = definitionIds.length === 1 ? definitionName(definitionIds[0]) : null;
       const meter: Names = { definitions: definitionIds, model, meterSerial, by: "values" };
       if (inverter === null) return [meter];
       // Each variant of the meter may need its own variant of the inverter.
@@ -287,7 +287,7 @@ function named({ definitionId, model, meterSerial }: NamedMeter, by: Names["by"]
   return { definitions: [definitionId], model, meterSerial, by };
 }
 
-function nameOf(id: string | undefined): string | null {
+function definitionName(id: string | undefined): string | null {
   return KNOWN_METERS.find((definition) => definition.id === id)?.name ?? null;
 }
 

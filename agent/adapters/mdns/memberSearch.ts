@@ -87,7 +87,7 @@ export class MemberSearch {
   }
 
   start(): void {
-    const name = nameOf(this.#search.selfPeerId);
+    const name = memberServiceName(this.#search.selfPeerId);
     const lanHost = LOOPBACK_HOST.test(this.#search.host) ? LOOPBACK_HOST : PRIVATE_HOST;
     this.#ownHosts = this.#search.ownHosts();
     this.#socket.on("query", ({ questions = [] }, { address }) => {
@@ -113,8 +113,8 @@ export class MemberSearch {
     if (!hasLostOne && this.#clock.monotonicMs() < this.#askAtMs) return;
     this.#pauseMs = hasLostOne ? CHECK_MS : Math.min(MAX_PAUSE_MS, 2 * this.#pauseMs);
     this.#askAtMs = this.#clock.monotonicMs() + this.#pauseMs;
-    this.#open = new Map(wanted.map((peerId) => [nameOf(peerId), peerId]));
-    const questions = wanted.map((peerId) => ({ name: nameOf(peerId), type: "SRV" }));
+    this.#open = new Map(wanted.map((peerId) => [memberServiceName(peerId), peerId]));
+    const questions = wanted.map((peerId) => ({ name: memberServiceName(peerId), type: "SRV" }));
     while (questions.length > 0) this.#socket.query({ questions: questions.splice(0, QUESTIONS_A_PACKET) });
   }
 
@@ -158,6 +158,6 @@ function ownHosts(): readonly string[] {
   return all.flatMap(({ family, address }) => (family === "IPv4" ? address : []));
 }
 
-function nameOf(peerId: string): string {
+function memberServiceName(peerId: string): string {
   return `${createHash("sha256").update(peerId).digest("hex").slice(0, 16)}._edso-member._tcp.local`;
 }

@@ -72,7 +72,7 @@ function accountLines(
   if (shown.length + notes.length === 0) return [];
   const rows = shown.map((item) => [
     item.date,
-    nameOf(item, numbering),
+    itemLabel(item, numbering),
     noteOf(item, items, numbering),
     money(item.cents),
     money(item.openCents),
@@ -85,7 +85,7 @@ function accountLines(
   return [partyText(session, account), ...table, ...notes.map((note) => `note: ${note}`), ""];
 }
 
-function nameOf({ kind, bill, cents, isReversal }: OpenItem, numbering: Numbering): string {
+function itemLabel({ kind, bill, cents, isReversal }: OpenItem, numbering: Numbering): string {
   const printed = bill === null ? "" : printedNumber(numbering, bill);
   if (isReversal) return bill === null ? "reversal" : `cancellation, bill ${printed}`;
   return kind === "refund" && cents < 0 ? "returned payout" : `${NAMES[kind]} ${printed}`.trim();

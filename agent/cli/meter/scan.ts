@@ -223,12 +223,12 @@ function progressReporter(terminal: Terminal) {
     terminal.error(`data is arriving; listening for telegrams at ${lineSettings(settings)}\n`);
   };
   const onFound = (found: FoundDevice): void => {
-    terminal.error(`found unit ${found.unitId} at ${lineSettings(found.settings)}: ${nameOf(found)}\n`);
+    terminal.error(`found unit ${found.unitId} at ${lineSettings(found.settings)}: ${deviceLabel(found)}\n`);
   };
   return { onProgress, onListen, onFound, end: () => terminal.statusLine?.clear() };
 }
 
-function nameOf({ model, definitions }: FoundDevice): string {
+function deviceLabel({ model, definitions }: FoundDevice): string {
   if (model !== null) return model;
   return definitions.length > 0 ? `one of ${definitions.join(", ")}` : "unknown device";
 }
@@ -240,7 +240,7 @@ function reportText({ devices }: ScanReport): string {
     lineSettings(device.settings),
     String(device.unitId),
     ...(isMbus ? [String(device.mbus?.primaryAddress)] : []),
-    nameOf(device),
+    deviceLabel(device),
     device.definitions.join(", ") || "n/a",
     device.meterSerial ?? "n/a",
     device.by ?? "",

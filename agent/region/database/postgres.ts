@@ -65,12 +65,12 @@ export async function openPostgres(url: string): Promise<Database> {
 function queriesOf(client: pg.Pool | pg.PoolClient): Queries {
   return {
     query: async <Row>(text: string, values: readonly SqlValue[] = []) =>
-      (await called(client.query({ ...nameOf(text), text, values: [...values] }))).rows as Row[],
+      (await called(client.query({ ...preparedNameOption(text), text, values: [...values] }))).rows as Row[],
   };
 }
 
 /** The driver prepares a statement that has a name. */
-function nameOf(text: string): { readonly name?: string } {
+function preparedNameOption(text: string): { readonly name?: string } {
   return text.startsWith(PREPARED_MARK) ? { name: hash("sha256", text, "base64url") } : {};
 }
 

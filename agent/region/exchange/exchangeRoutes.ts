@@ -154,7 +154,7 @@ function streetRoutes(): readonly Route[] {
       });
       await logReading(region, login, params.month, [statement]);
       if (query.format !== "csv") return statement;
-      return csvResponse(nameOf(params), streetCsv(statement, SEPARATORS[query.separator]));
+      return csvResponse(downloadName(params), streetCsv(statement, SEPARATORS[query.separator]));
     }),
     route(file, ({ region, login, params }) => fileResponse(region, login, params, null)),
     // A reason does not belong in a URL.
@@ -174,10 +174,10 @@ async function fileResponse(
   const built = await buildStatementFile(region, params);
   for (const { month } of built.months)
     await logReading(region, login, month, [built.statement], { report: "exchange-file", reason });
-  return download(`${nameOf(params)}.json`, `${JSON.stringify(built)}\n`);
+  return download(`${downloadName(params)}.json`, `${JSON.stringify(built)}\n`);
 }
 
-function nameOf({ streetId, month }: z.infer<typeof ofStreet>): string {
+function downloadName({ streetId, month }: z.infer<typeof ofStreet>): string {
   return `exchange-${streetIdText(streetId)}-${month}`;
 }
 

@@ -39,7 +39,7 @@ export async function createPartitions(database: Database, { fromMs, untilMs }: 
   for (let month = monthOf(fromMs); startOf(month) < untilMs; month++)
     await database.transaction(async (queries) => {
       if ((await lockedMonths(queries)).includes(month)) return;
-      const name = nameOf(month);
+      const name = partitionName(month);
       const [from, to] = [month, month + 1].map(literalOf);
       // Unlike `create table … partition of`, attaching waits neither for uploads nor for reports or a backup.
       await queries.query(`create table ${name} (like street_interval)`);
@@ -56,7 +56,7 @@ export async function maintainPartitions({ database, now, log }: Region): Promis
   // The streets must confirm the time, so that a server whose clock jumps ahead deletes nothing.
   const keptFromMs = retainedRange(Math.min(now(), newest?.at?.getTime() ?? 0)).fromMs - DROP_DELAY_MS;
   for (const month of (await storedMonths(database)).filter((one) => startOf(one + 1) <= keptFromMs)) {
-    const partition = nameOf(month);
+    const partition = partitionName(month);
     try {
       await database.transaction(async (queries) => {
         await queries.query(LOCK_TIMEOUT);
@@ -100,6 +100,6 @@ function literalOf(month: number): string {
   return `'${new Date(startOf(month)).toISOString()}'`;
 }
 
-function nameOf(month: number): string {
+function partitionName(month: number): string {
   return `street_interval_${Math.floor(month / 12)}_${`${(month % 12) + 1}`.padStart(2, "0")}`;
 }

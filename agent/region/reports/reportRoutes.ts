@@ -78,7 +78,7 @@ function regulatorRoutes(): readonly Route[] {
       async ({ region, login, query }) => {
         const report = await regulatorReport(region, login, query);
         return csvResponse(
-          nameOf(`regulator-by-${query.by}`, report),
+          downloadName(`regulator-by-${query.by}`, report),
           regulatorCsv(report, query.by, query.separator),
         );
       },
@@ -91,7 +91,10 @@ function regulatorRoutes(): readonly Route[] {
       { method: "post", path: "/reports/street.csv", roles, query: z.strictObject(asCsv), body: ofStreet },
       async ({ region, login, query, body }) => {
         const report = await oneStreetReport(region, login, body);
-        return csvResponse(nameOf(`street-${report.street.id}`, report), streetCsv(report, query.separator));
+        return csvResponse(
+          downloadName(`street-${report.street.id}`, report),
+          streetCsv(report, query.separator),
+        );
       },
     ),
   ];
@@ -108,7 +111,7 @@ function supplierRoutes(): readonly Route[] {
       async ({ region, login, query }) => {
         const report = await supplierReport(region, login, query);
         const localOf = (time: string) => localText(report.timeZone, time);
-        return csvResponse(nameOf("supplier", report), supplierCsv(report, localOf, query.separator));
+        return csvResponse(downloadName("supplier", report), supplierCsv(report, localOf, query.separator));
       },
     ),
   ];
@@ -154,6 +157,6 @@ function pageOfLog(region: Region, login: Login, query: z.output<typeof ofLog>):
   return accessLog(region, { areas: coveredAreas(login, area), streetId: street, entry, before, limit });
 }
 
-function nameOf(report: string, { from, to }: ReportPeriod): string {
+function downloadName(report: string, { from, to }: ReportPeriod): string {
   return `${report}-${from}-${to}`;
 }

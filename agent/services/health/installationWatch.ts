@@ -15,7 +15,7 @@ import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { MeterSample } from "../../ports/meter.ts";
 import type { MeteredMeter } from "../metering/meterReader.ts";
 import { type FoundFault, fault } from "./fault.ts";
-import { nameOf, type ShownMeter, subjectOf } from "./meterFaults.ts";
+import { meterText, type ShownMeter, subjectOf } from "./meterFaults.ts";
 
 type Observed = ShownMeter & { readonly fuel: Fuel | null };
 
@@ -76,7 +76,7 @@ export class InstallationWatch {
         const { code, why, fix } = findingText(finding);
         const subject = `${subjectOf(one.meter)}${"phase" in finding ? `, ${finding.phase}` : ""}`;
         const severity = finding.weight === "fatal" ? "error" : "warning";
-        return fault(code, severity, { subject, says: `At ${nameOf(one)}, ${why}.`, next: fix });
+        return fault(code, severity, { subject, says: `At ${meterText(one)}, ${why}.`, next: fix });
       }),
     );
   }

@@ -77,7 +77,7 @@ function deviceWarning(one: ShownMeter): FoundFault | null {
   if (one.live.kind !== "measured") return null;
   const [, what, next] = CAUSE_AND_REMEDY.exec(one.live.sample.warning ?? "") ?? [];
   if (next === undefined) return null;
-  const says = sentence(`${nameOf(one)} may count wrongly: ${what}`);
+  const says = sentence(`${meterText(one)} may count wrongly: ${what}`);
   return fault("METER_WARNING", "warning", {
     subject: subjectOf(one.meter),
     says,
@@ -121,7 +121,7 @@ function missingOf(
 
 function portFault(meters: readonly Missing[]): FoundFault {
   const [{ meter }] = meters as readonly [Missing];
-  const unread = someOf(meters.map(nameOf));
+  const unread = someOf(meters.map(meterText));
   const lost = isOnNetwork(meter)
     ? `The connection to ${meter.port} is lost`
     : `The adapter ${meter.port} is missing`;
@@ -135,7 +135,7 @@ function portFault(meters: readonly Missing[]): FoundFault {
 
 function meterFault(one: Missing): FoundFault {
   const { meter, live, lastedMs } = one;
-  const name = nameOf(one);
+  const name = meterText(one);
   const about = { subject: subjectOf(meter), lastedMs };
   if (live.answeredBy !== null) {
     const says = `A meter with the serial number ${live.answeredBy} responds in place of ${name}.`;
@@ -171,16 +171,16 @@ function causeOf(one: Missing): { readonly says: string; readonly next: string }
   // A meter that has worked has the right settings, so its cable or power is the likelier cause.
   if (one.live.reason === "meter-timeout")
     return {
-      says: `No response from ${nameOf(one)}${isHttp && what !== undefined ? `: ${what}` : ""}.`,
+      says: `No response from ${meterText(one)}${isHttp && what !== undefined ? `: ${what}` : ""}.`,
       next: next ?? (one.hasWorked ? checkPower : TEST_LINE),
     };
 
   if (one.live.reason === "register-absent" && sample?.counterPeriodMs !== undefined)
-    return { says: sentence(`${nameOf(one)} ${NO_COUNTERS}`), next: ASK_UTILITY };
+    return { says: sentence(`${meterText(one)} ${NO_COUNTERS}`), next: ASK_UTILITY };
 
   const cause = codeText(failure ?? "");
   return {
-    says: `The gateway cannot read ${nameOf(one)}: ${what ?? cause?.what ?? one.live.reason}.`,
+    says: `The gateway cannot read ${meterText(one)}: ${what ?? cause?.what ?? one.live.reason}.`,
     next: next ?? connectionAdvice(failure ?? "", one.meter.port ?? "") ?? cause?.next ?? TEST_LINE,
   };
 }
@@ -196,7 +196,7 @@ export function subjectOf(meter: MeteredMeter): string {
 }
 
 /** Names a meter inside a sentence. */
-export function nameOf({ meter }: ShownMeter): string {
+export function meterText({ meter }: ShownMeter): string {
   if (meter.point === undefined) return `the ${meter.role} meter at ${placeOf(meter)}`;
   return meter.point === MAIN_NAME ? "the main meter" : `the meter of ${meter.point}`;
 }

@@ -68,7 +68,7 @@ export function dayAfter(day: string, count = 1): string {
 export function accountText(account: string): string {
   if (account === "house") return t.houseAccount;
   const own = latestAccounts.value?.accounts.find((one) => one.account === account);
-  return [account, own && nameOf(own)].filter(Boolean).join(" · ");
+  return [account, own && recipientName(own)].filter(Boolean).join(" · ");
 }
 
 /** Names a home as its household has typed it. */
@@ -76,7 +76,7 @@ export function homeText(name: string): string {
   return shownName(name, gatewayStatus.value?.displayNames);
 }
 
-export function nameOf({ recipient, stays }: AccountState): string {
+export function recipientName({ recipient, stays }: AccountState): string {
   return recipient.name || (stays.at(-1)?.point ?? "");
 }
 

@@ -44,18 +44,18 @@ function sentencesOf({ endMs, dso, cheat, recall, missing, late }: DemoStory): r
   const sentences: string[] = [];
 
   if (cheat !== null) {
-    const victim = isOwn(cheat.victim) ? null : nameOf(cheat.victim);
+    const victim = isOwn(cheat.victim) ? null : homeLabel(cheat.victim);
     const charge = cheat.amount === null ? null : amount(cheat.amount);
-    sentences.push(t.cheated({ time, name: nameOf(cheat.by), victim, charge, energy: energy(cheat.wh) }));
+    sentences.push(t.cheated({ time, name: homeLabel(cheat.by), victim, charge, energy: energy(cheat.wh) }));
     if (cheat.refusedBy.length > 0) sentences.push(t.refused(namesOf(cheat.refusedBy)));
-    if (recall !== null) sentences.push(t.replaced(nameOf(dso)));
+    if (recall !== null) sentences.push(t.replaced(homeLabel(dso)));
   } else if (recall !== null) {
-    sentences.push(t.silent(time, nameOf(recall.former)), t.elected(namesOf(recall.by), nameOf(dso)));
+    sentences.push(t.silent(time, homeLabel(recall.former)), t.elected(namesOf(recall.by), homeLabel(dso)));
   }
 
   if (late.length > 0) sentences.push(t.late(namesOf(late)));
   if (missing.length > 0) sentences.push(t.missing(namesOf(missing)));
-  if (recall === null && late.length === 0) sentences.push(t.settled(time, nameOf(dso)));
+  if (recall === null && late.length === 0) sentences.push(t.settled(time, homeLabel(dso)));
   return sentences;
 }
 
@@ -63,10 +63,10 @@ function isOwn(name: string): boolean {
   return name === lastEvent.value?.home?.name;
 }
 
-function nameOf(name: string): string {
+function homeLabel(name: string): string {
   return isOwn(name) ? t.you(homeName(name)) : homeName(name);
 }
 
 function namesOf(names: readonly string[]): string {
-  return listText([...names].sort((one, other) => Number(isOwn(other)) - Number(isOwn(one))).map(nameOf));
+  return listText([...names].sort((one, other) => Number(isOwn(other)) - Number(isOwn(one))).map(homeLabel));
 }

@@ -122,7 +122,7 @@ const COLUMNS: readonly Column<OwnBill>[] = [
   {
     cell: (bill) => (
       <>
-        <b>{nameOf(bill)}</b>
+        <b>{billTitle(bill)}</b>
         <small>{t.period(dayText(bill.firstDay), dayText(bill.lastDay))}</small>
         {bill.dueDate !== null && <small>{t.due(dayText(bill.dueDate))}</small>}
         {bill.state === "overdue" ? <strong>{stateText(bill)}</strong> : stateText(bill)}
@@ -134,7 +134,7 @@ const COLUMNS: readonly Column<OwnBill>[] = [
       <>
         <b>{amountText(Math.abs(bill.totalCents), bill)}</b>
         <br />
-        <a class="aside" href={`${BILLS_API}/${bill.hash}`} download aria-label={`PDF, ${nameOf(bill)}`}>
+        <a class="aside" href={`${BILLS_API}/${bill.hash}`} download aria-label={`PDF, ${billTitle(bill)}`}>
           PDF
         </a>
       </>
@@ -142,7 +142,7 @@ const COLUMNS: readonly Column<OwnBill>[] = [
   },
 ];
 
-function nameOf({ printedNumber, totalCents }: OwnBill): string {
+function billTitle({ printedNumber, totalCents }: OwnBill): string {
   return (totalCents < 0 ? t.creditNote : t.bill)(printedNumber);
 }
 

@@ -28,7 +28,7 @@ type Holder = Pick<Session, "role" | "account">;
 
 /** Returns the browser's session of one kind, or null. The caller checks its credential. */
 export function sessionOf(context: Context, sessions: Sessions, role: SessionRole): Promise<Session | null> {
-  return sessions.find(getCookie(context, nameOf(context, role), prefixOf(context)), role);
+  return sessions.find(getCookie(context, sessionCookieName(context, role), prefixOf(context)), role);
 }
 
 /** Starts a session in the browser that sent the request, in place of its previous one. */
@@ -41,7 +41,7 @@ export async function startSession(
   const previous = await sessionOf(context, sessions, holder.role);
   const address = addressOf(context);
   const token = await sessions.start({ ...holder, address, device: deviceOf(context) }, credential, previous);
-  setCookie(context, nameOf(context, holder.role), token, {
+  setCookie(context, sessionCookieName(context, holder.role), token, {
     ...optionsOf(context),
     maxAge: SESSION_MS[holder.role] / 1_000,
   });
@@ -55,13 +55,13 @@ export async function endSession(
   role: SessionRole,
 ): Promise<Session | null> {
   const session = await sessionOf(context, sessions, role);
-  deleteCookie(context, nameOf(context, role), optionsOf(context));
+  deleteCookie(context, sessionCookieName(context, role), optionsOf(context));
   if (session !== null) await sessions.end(({ id }) => id === session.id);
   return session;
 }
 
 /** Browsers share cookies between the ports of a host, and several gateways may run on one computer. */
-function nameOf(context: Context, role: SessionRole): string {
+function sessionCookieName(context: Context, role: SessionRole): string {
   return role === "setup" ? "edso_session" : `edso_${role}${new URL(context.req.url).port}`;
 }
 

@@ -8,7 +8,7 @@ import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { EnrolledMeter, MeterRole } from "../../core/membership/enrolment.ts";
 import { type ModelNames, modelNames } from "../modelNames.ts";
 import type { FoundMeter, NetworkDevice, ScanState } from "../pageState.ts";
-import { nameOf } from "../seenMeters.ts";
+import { makerAndModel } from "../seenMeters.ts";
 
 export type ShownMeter = EnrolledMeter & {
   /** The role with which the meter is settled now, or null while it is only requested. */
@@ -69,8 +69,8 @@ export async function metersView(access: MeterGateway, readsMeasurements: boolea
         port: entry.line.port,
         unitId,
         definition,
-        model: nameOf(definition, definitions),
-        names: modelNames(nameOf(definition, definitions)),
+        model: makerAndModel(definition, definitions),
+        names: modelNames(makerAndModel(definition, definitions)),
       },
       state: inForce === null ? "requested" : stateOf(live),
       powerW: readsMeasurements ? (live?.activePowerW ?? null) : null,

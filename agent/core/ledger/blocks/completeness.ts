@@ -26,7 +26,7 @@ import type { SignedTransaction, TransactionSigner } from "../state/transaction.
 import { withinOneBlock } from "../transactions/batchLimit.ts";
 import { requirableTransactions } from "../transactions/firstUpgrade.ts";
 import type { Block } from "./block.ts";
-import { nameOf, readingItem, transactionItem } from "./owedItems.ts";
+import { readingItem, signerName, transactionItem } from "./owedItems.ts";
 
 /** A reading that is waiting for a block, with its arrival time on the monotonic clock. */
 export type HeldReading = { readonly signed: SignedReading; readonly sinceMs: number };
@@ -91,7 +91,7 @@ export function omittedFrom(
   const waiting = absentTransactions(block, facts).find(({ transaction }) => isOfOthers(transaction.signer));
   if (waiting !== undefined) {
     const { signer, sequence } = waiting.transaction;
-    return `transaction ${sequence} of ${nameOf(context, signer)}`;
+    return `transaction ${sequence} of ${signerName(context, signer)}`;
   }
 
   const { intervals } = block.body;
@@ -202,5 +202,5 @@ function consecutiveTransactions(
 }
 
 function describeReading(context: LedgerContext, { reading }: SignedReading): string {
-  return `reading of ${nameOf(context, reading.member)} for interval ${reading.interval}`;
+  return `reading of ${signerName(context, reading.member)} for interval ${reading.interval}`;
 }

@@ -125,14 +125,14 @@ export function validateOwedItems(
 export function describeItem(epoch: LedgerContext, state: LedgerState, item: Item): string {
   const context = contextOfNext(epoch, state);
   const signer = itemSigners(context)[item.signer] ?? GRID_ADMIN;
-  const name = nameOf(context, signer);
+  const name = signerName(context, signer);
   return item.kind === "reading"
     ? `reading of ${name} for interval ${state.nextInterval}`
     : `transaction ${lastSequence(state, signer) + item.position} of ${name}`;
 }
 
 /** Returns a signer's name for the log. */
-export function nameOf({ roster }: LedgerContext, signer: TransactionSigner): string {
+export function signerName({ roster }: LedgerContext, signer: TransactionSigner): string {
   return isMemberSigner(signer) ? (roster.byId.get(signer)?.name ?? signer) : signer;
 }
 

@@ -48,7 +48,7 @@ function Overview({
     openCents > 0 && dueDate !== null && dueDate < today;
   const name = (item: OpenItem) => (
     <Noted note={noteOf(item, items, isOverdue(item))} isBad={isOverdue(item)}>
-      {nameOf(item)}{" "}
+      {itemLabel(item)}{" "}
       {canUndo(item, items) && (
         <a href={`#/accounts/undo/${item.id}`}>
           {item.bill === null || item.isReversal ? t.history.undo : t.history.cancel}
@@ -150,7 +150,7 @@ function canUndo({ id, kind, bill, cents, isReversal }: OpenItem, all: readonly 
   return ["payment", "bounced", "refund"].includes(kind) && !all.some(isInPair);
 }
 
-function nameOf({ kind, bill, cents, isReversal }: OpenItem): string {
+function itemLabel({ kind, bill, cents, isReversal }: OpenItem): string {
   const printed = bill === null ? "" : billNumber(bill);
   if (isReversal) return `${t.history.reversal} ${printed}`.trim();
   return `${t.items.kinds[kind === "refund" && cents < 0 ? "returned-payout" : kind]} ${printed}`.trim();
@@ -168,7 +168,7 @@ function noteOf(
   const others = all.filter((other) => clearedBy.some(({ id }) => id === other.id));
   const notes = [
     order !== null && t.items.order(order.slice(order.indexOf("-") + 1)),
-    others.length > 0 && t.items.against(others.map(nameOf).join(", ")),
+    others.length > 0 && t.items.against(others.map(itemLabel).join(", ")),
     openCents !== 0 && !isBilled && t.items.notBilled,
   ];
   return notes.filter(Boolean).join(" · ");

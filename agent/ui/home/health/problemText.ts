@@ -21,7 +21,9 @@ export function problemText(
   // The agent names the offline homes in faults of their own, which are the effects of the missing quorum.
   const named = [problem, ...problem.effects.filter(({ kind }) => isOffline && kind === "offline")];
   const subjects = named.flatMap(({ causes }) =>
-    causes.flatMap(({ code, subject }) => (subject === null ? [] : nameOf(code, subject, home, texts))),
+    causes.flatMap(({ code, subject }) =>
+      subject === null ? [] : subjectLabels(code, subject, home, texts),
+    ),
   );
   const names = [...new Set(subjects)];
   const listed = names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES - 1), texts.others] : names;
@@ -50,7 +52,7 @@ function electionText(problem: Problem, home: Home | null, { dso }: HealthTexts)
 }
 
 /** A meter's subject is a metering point, or a role that is followed by its place. Other subjects are technical. */
-function nameOf(
+function subjectLabels(
   code: string,
   subject: string,
   home: Home | null,

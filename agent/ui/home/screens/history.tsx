@@ -50,11 +50,11 @@ function Chart({ live, unit, buckets, settled }: ChartProps): VNode {
   const whole = mergeSums(buckets.map(({ sums }) => sums));
   if (!isKnown(whole)) return <p class="lead">{t.nothing}</p>;
   const shown = buckets[chosen]?.sums ?? whole;
-  const about = buckets[chosen] === undefined ? t.history.above : nameOf(unit, buckets[chosen]);
+  const about = buckets[chosen] === undefined ? t.history.above : bucketLabel(unit, buckets[chosen]);
   const description = [about, ...SIDES.map((side) => `${t.sides[side]} ${sideText(shown, side)}`)].join(", ");
   const labelOf = (ms: number, at: number) => (at % LABELS[unit].every === 0 ? LABELS[unit].text(ms) : "");
   const columns: Column<Bucket>[] = [
-    { heading: t.period, cell: (bucket) => nameOf(unit, bucket) },
+    { heading: t.period, cell: (bucket) => bucketLabel(unit, bucket) },
     ...SIDES.map((side) => ({ heading: t.sides[side], cell: ({ sums }: Bucket) => sideText(sums, side) })),
   ];
   return (
@@ -91,7 +91,7 @@ function sideText(sums: PeriodSums, side: Side): string {
   return isKnown(sums) ? energy(energyOf(sums, side)) : t.unknown;
 }
 
-function nameOf(unit: Unit, { fromMs, toMs }: Bucket): string {
+function bucketLabel(unit: Unit, { fromMs, toMs }: Bucket): string {
   if (unit === "day") return hourText(fromMs, toMs);
   return unit === "year" ? month(fromMs) : day(fromMs);
 }

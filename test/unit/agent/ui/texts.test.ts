@@ -8,7 +8,7 @@ import { OFF_LEDGER_TEXT } from "../../../../agent/app/accounts/books/reservedTe
 import { datedReason } from "../../../../agent/app/accounts/street/streetPayments.ts";
 import { contentOf } from "../../../../agent/web/changes/changeViews.ts";
 import { modelNames } from "../../../../agent/web/modelNames.ts";
-import { nameOf } from "../../../../agent/web/seenMeters.ts";
+import { makerAndModel } from "../../../../agent/web/seenMeters.ts";
 import { METER_KINDS } from "../../../../drivers/registry.ts";
 import { literals } from "../../../support/sources/literals.ts";
 import { readRepository } from "../../../support/sources/readRepository.ts";
@@ -96,7 +96,7 @@ test("German texts have one word for the street, the ledger, the supplier and la
 test("the German name of a meter model keeps no English word in lower case", () => {
   const words = (text: string): readonly string[] => text.match(/\b[a-z]{2,}\b/g) ?? [];
   const kept = METER_KINDS.flatMap(({ id }) => {
-    const { en, de } = modelNames(nameOf(id, METER_KINDS));
+    const { en, de } = modelNames(makerAndModel(id, METER_KINDS));
     return words(de).filter((word) => word !== "in" && words(en).includes(word));
   });
   assert.equal(kept, []);
