@@ -16,6 +16,7 @@ import { SITE_ADMIN_KEYS } from "../config/stored/siteFiles.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { MAX_GENESIS_FILE_BYTES } from "../core/membership/genesisFile.ts";
 import { readInputFile } from "../files/inputFile.ts";
+import { differenceFiles } from "../history/totals/differenceFiles.ts";
 import { TotalsFiles } from "../history/totals/totalsFiles.ts";
 import type { AccountsModules } from "../web/accounts/accountsModules.ts";
 import {
@@ -46,7 +47,7 @@ export function openHousehold(dataDirectory: string, configFile: string | null):
     totals: new TotalsFiles(dataDirectory),
     bills: async (keys) =>
       (await import("../web/bills/readOwnBills.ts")).readListedBills(dataDirectory, keys),
-    agent: { ...agent, status },
+    agent: { ...agent, status, differences: differenceFiles(dataDirectory) },
     files: new OwnerFiles(dataDirectory, randomBytes),
     street: async () => {
       street = await readOwnStreet({ ...places(), dataDirectory }, nodeVerifier().verify);
@@ -74,6 +75,7 @@ export function openSite(dataDirectory: string, configFile: string | null): Site
       block: (at) => client().block(at),
       blocks: (range) => client().blocks(range),
       history: { stateAfter: (at) => client().stateAfter(at), changeAbove: (at) => client().changeAbove(at) },
+      differences: differenceFiles(dataDirectory),
     },
     street: () => readOwnStreet({ ...places(), dataDirectory }, nodeVerifier().verify),
     disconnections: async () => (await client().status()).cuts ?? [],

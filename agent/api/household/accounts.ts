@@ -2,7 +2,9 @@
  * Schemas for a household's part of the street's ledger. Periods are ranges of intervals `[from, to)`, and
  * energies are in whole Wh.
  */
+
 import * as z from "zod";
+import { DIFFERENCE_CAUSES } from "../../core/ledger/reports/difference.ts";
 import { METER_ROLES } from "../../core/membership/meterRoles.ts";
 import { type InferReadonly, microCoinsText } from "../commonSchemas.ts";
 import { tradeView } from "../interval.ts";
@@ -32,6 +34,15 @@ export const periodSums = z.object({
     .describe(
       "Amounts that are not part of the balance, present only in a grid-tied street with a currency. `saved` is the saving against the supplier alone, and `alone` is what the same energy would have cost (negative) or earned there. `directBought`, `directFedIn` and `directLate` estimate what the household settles with its own supplier, and `networkCharge` what it pays on shared energy. `wouldSave` is the saving that the street missed while it was not registered.",
     ),
+  differences: microCoinsText
+    .optional()
+    .describe(
+      "The part of all `coins` that comes from the final settlement, and is not in the ledger's balance.",
+    ),
+  isProvisional: z
+    .literal(true)
+    .optional()
+    .describe("Present if the street still awaits readings for the period."),
   posted: microCoinsText
     .optional()
     .describe(
@@ -164,6 +175,10 @@ const lineView = z.object({
   wouldSave: microCoinsText
     .optional()
     .describe("The saving that was missed, if the street was not registered."),
+  cause: z
+    .enum(DIFFERENCE_CAUSES)
+    .optional()
+    .describe("Present on a difference of the final settlement, whose energy may be negative."),
   late: lateView.optional().describe("Present if the line settles this household's late energy."),
 });
 export type LineView = InferReadonly<typeof lineView>;

@@ -5,6 +5,7 @@
 
 import * as z from "zod";
 import { CHARGE_KINDS } from "../../core/site/chargeKinds.ts";
+import { finalSettlement } from "./billSettlement.ts";
 import { DOUBTS, pointDirection } from "./community.ts";
 import { type CounterWarning, counterWarnings, days } from "./counterWarnings.ts";
 
@@ -150,6 +151,9 @@ export const billView = z.object({
     .int()
     .optional()
     .describe("Present if sharing saved a street's household money, against the supplier's prices."),
+  finalSettlement: finalSettlement
+    .optional()
+    .describe("Absent on a site's bill, and on a street's bill that has only the ledger's settlement."),
   cancels: z.int().optional().describe("The number of the cancelled bill, whose period is not charged."),
   followsCommunity: z
     .literal(true)
@@ -239,6 +243,7 @@ export const communityBillView = billView
     isStreet: true,
     isUnregistered: true,
     savedCents: true,
+    finalSettlement: true,
     followsCommunity: true,
     offLedgerMicroCoins: true,
   })

@@ -31,6 +31,10 @@ export const duesView = z.object({
       "Present if the street was a registered or unregistered community in the month, so that the amounts are not due.",
     ),
   isWhole: z.boolean().describe("False while some of the month's intervals are not settled yet."),
+  isProvisional: z
+    .literal(true)
+    .optional()
+    .describe("Present if the street still awaits readings for the month."),
   accounts: z
     .array(
       z.object({

@@ -1,6 +1,7 @@
 /** Schemas for the --json output of `edso statement` and `edso explain`. */
 
 import * as z from "zod";
+import { DIFFERENCE_CAUSES } from "../../core/ledger/reports/difference.ts";
 import { OFF_LEDGER_NAMES } from "../../core/ledger/reports/statementSums.ts";
 import { currencyField, hash, type InferReadonly, microCoinsText } from "../commonSchemas.ts";
 import { correctionView, frameView, fuelShares, readingView } from "./ledger.ts";
@@ -41,6 +42,12 @@ export const statementLineView = z.object({
       "Present if the energy came from the supplier because neighbours had no more that met the source restriction.",
     ),
   payment: payment.optional(),
+  cause: z
+    .enum(DIFFERENCE_CAUSES)
+    .optional()
+    .describe(
+      "Present on a difference of the final settlement. Its energy may be negative, and it leaves the ledger's balance as it is.",
+    ),
 });
 export type StatementLineView = InferReadonly<typeof statementLineView>;
 
@@ -63,6 +70,11 @@ export const periodView = z.object({
   toInterval: z.int().describe("The first interval after the period."),
   openingMicroCoins: microCoinsText,
   closingMicroCoins: microCoinsText,
+  differencesMicroCoins: microCoinsText
+    .optional()
+    .describe(
+      "The sum of the final settlement's differences. Bills include it, but the ledger's balances do not.",
+    ),
   energyWh: z.object({
     generated: z.int(),
     consumed: z.int(),
@@ -87,7 +99,15 @@ export const periodView = z.object({
 });
 export type PeriodView = InferReadonly<typeof periodView>;
 
-const household = { member: z.string(), currency: currencyField, neighbours: z.array(neighbourView) };
+const household = {
+  member: z.string(),
+  currency: currencyField,
+  neighbours: z.array(neighbourView),
+  isProvisional: z
+    .literal(true)
+    .optional()
+    .describe("Present if the street still awaits readings for the period."),
+};
 
 /** The output of `edso statement`. */
 export const statementView = periodView.extend({
@@ -120,7 +140,10 @@ export type SummaryView = InferReadonly<typeof summaryView>;
 
 /** Explains the price of a statement line. */
 export const pricingView = z.object({
-  policyVersion: z.int().nullable().describe("Null if no policy was in force."),
+  policyVersion: z
+    .int()
+    .nullable()
+    .describe("Null if no policy was in force, and for a difference of the final settlement."),
   correction: correctionView
     .nullable()
     .describe("The correction, if the line is a late reading or an adjustment."),

@@ -108,8 +108,11 @@ async function excessesFrom(
   return found;
 }
 
-/** The totals of a member that has left are no longer in the state. */
-function mayHaveLateEnergy(before: LedgerState, after: LedgerState): boolean {
+/**
+ * Returns false if no late energy was settled between two states. The totals of a member that has left are no longer
+ * in the state.
+ */
+export function mayHaveLateEnergy(before: LedgerState, after: LedgerState): boolean {
   if (before.roster.removed.length !== after.roster.removed.length) return true;
   return [...after.members].some(([member, { totals }]) => {
     const { generated = 0n, consumed = 0n } = before.members.get(member)?.totals.corrected ?? {};

@@ -6,9 +6,11 @@
 import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
 import type { OpenedArchive } from "../../core/ledger/reports/archive.ts";
 import { householdBalance, withArchive } from "../../core/ledger/reports/archive.ts";
+import type { FinalBlock, PlacedEnergy } from "../../core/ledger/reports/difference.ts";
 import { filteredBlockLines } from "../../core/ledger/reports/filteredBlock.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
-import { changeOf, type StatementLine, statementLines } from "../../core/ledger/reports/statementLine.ts";
+import { type StatementLine, statementLines } from "../../core/ledger/reports/statementLine.ts";
+import { ledgerChangeOf } from "../../core/ledger/reports/statementSums.ts";
 import type { StreetHistory } from "../../core/ledger/reports/streetHistory.ts";
 import {
   keysOf,
@@ -28,9 +30,11 @@ import { AppError, usageError } from "../failures/appError.ts";
 import { withLaterHouseholds } from "../ledger/laterHouseholds.ts";
 import { headerAt, heightReaching, readBlocks } from "../ledger/reader/blocks.ts";
 import { prunedDetail } from "../ledger/reader/failures.ts";
+import { finalBlock } from "../ledger/reader/finalBlock.ts";
 import { archivesUpTo, readArchive, rosterHistoryOf } from "../ledger/reader/history.ts";
 import { firstState, stateBefore } from "../ledger/reader/states.ts";
 import type { LedgerSource, OpenLedger, SourceHead } from "../ledger/source.ts";
+import { countedPart, type FinalSinceMs, SINCE_THE_START } from "./finalSince.ts";
 
 /**
  * A household's keys and period in a ledger. The period is the requested one, or its newest part that this
@@ -47,6 +51,8 @@ export type HouseholdLedger = {
 export type OwnFacts = {
   readonly lines: readonly StatementLine[];
   readonly intervals: readonly SettledInterval[];
+  /** The late energy that the final settlement has assigned to intervals. */
+  readonly placed: readonly PlacedEnergy[];
 };
 
 /**
@@ -72,10 +78,12 @@ export type HouseholdQuery = {
   readonly head: Head;
   readonly keys: ReadonlySet<MemberId>;
   readonly period: Period;
+  readonly finalSinceMs: FinalSinceMs;
 };
 
 /** Receives the data that {@link householdLedger} reads. */
 export type Reader = {
+  readonly finalSinceMs?: FinalSinceMs;
   /**
    * Returns the blocks within the period whose sums the reader already has, oldest first. Runs leave out
    * their facts.
@@ -93,7 +101,7 @@ const NO_READER: Reader = { alreadySummed: async () => [], onRun: async () => {}
 /** What to read: the period, except for the blocks that are already summed. */
 type Plan = HouseholdQuery & { readonly summed: readonly BlockExtent[] };
 type Head = NonNullable<SourceHead>;
-type Blocks = AsyncIterable<OwnFacts> | Iterable<OwnFacts>;
+type Blocks = AsyncIterable<OwnFacts>;
 /** Consecutive blocks, with the state before them and the first interval after them. */
 type BlockSeries = { readonly opening: LedgerState; readonly end: IntervalIndex; readonly blocks: Blocks };
 
@@ -131,7 +139,7 @@ export async function householdLedger(
   if (period.to <= period.from) throw emptyPeriod(wanted);
 
   // Days whose totals the reader already has need not be read again.
-  const query = { head, keys: household.keys, period };
+  const query = { head, keys: household.keys, period, finalSinceMs: reader.finalSinceMs ?? SINCE_THE_START };
   const plan = { ...query, summed: await reader.alreadySummed(query) };
   const isInBlocks = begin.height === 0 || period.to > begin.nextInterval;
   const blocks = isInBlocks ? { opening: begin, end, blocks: ownBlocks(ledger, begin, plan) } : null;
@@ -191,9 +199,10 @@ async function allHouseholds(
 async function* newestFirst(
   { source, context }: OpenLedger,
   household: Household,
-  { head, period, summed }: Plan,
+  plan: Plan,
   blocks: BlockSeries | null,
 ): AsyncGenerator<BlockSeries, void> {
+  const { head, period, summed } = plan;
   if (blocks !== null) yield blocks;
   let reached: number | undefined = blocks?.opening.nextInterval;
   const ranges = (await archivesUpTo(source, head.base)).filter(
@@ -209,7 +218,7 @@ async function* newestFirst(
     yield {
       opening: archive.opening,
       end: archive.closing.nextInterval,
-      blocks: archivedFacts(archive, household, summed),
+      blocks: archivedFacts(archive, household, plan, context.genesis.intervalMs),
     };
   }
 }
@@ -238,27 +247,44 @@ async function skippableArchives(
 async function* ownBlocks(
   { source, context }: OpenLedger,
   begin: LedgerState,
-  { head, keys, period, summed }: Plan,
+  { head, keys, period, summed, finalSinceMs }: Plan,
 ): AsyncGenerator<OwnFacts, void> {
   const last = Math.min(await heightReaching(source, head, period.to - 1), head.height);
   let book = openStreetHistory(context.genesis, begin, context.epochs);
   for (const gap of gapsIn({ first: begin.height + 1, last }, summed))
     for await (const { block } of readBlocks(source, gap.first, gap.last)) {
       book = withBlock(book, block);
-      yield { lines: statementLines(block, keys, supplierFuelIn(book)), intervals: block.body.intervals };
+
+      // The blocks before the period count only for the ledger's opening balance.
+      const final = block.header.to < period.from ? block : await finalBlock({ source, context }, block);
+      const counted = await countedPart(final, finalSinceMs, context.genesis.intervalMs);
+      yield factsOf(counted, statementLines(block, keys, supplierFuelIn(book)), keys);
     }
 }
 
-function* archivedFacts(
+async function* archivedFacts(
   { inclusionProofs }: OpenedArchive,
   { keys, book }: Household,
-  summed: readonly BlockExtent[],
-): Generator<OwnFacts, void> {
+  { summed, finalSinceMs }: Plan,
+  intervalMs: number,
+): AsyncGenerator<OwnFacts, void> {
   for (const inclusionProof of inclusionProofs) {
-    const { header, body } = inclusionProof.block;
+    const { header } = inclusionProof.block;
     if (summed.some(({ first, last }) => first <= header.height && header.height <= last)) continue;
-    yield { lines: filteredBlockLines(inclusionProof, keys, book), intervals: body.intervals };
+    const counted = await countedPart(inclusionProof.block, finalSinceMs, intervalMs);
+    yield factsOf(counted, filteredBlockLines(inclusionProof, keys, book), keys);
   }
+}
+
+function factsOf(
+  block: FinalBlock,
+  ledgerLines: readonly StatementLine[],
+  keys: ReadonlySet<MemberId>,
+): OwnFacts {
+  const { body, final } = block;
+  if (final === undefined) return { lines: ledgerLines, intervals: body.intervals, placed: [] };
+  const lines = [...ledgerLines, ...final.differences.filter(({ member }) => keys.has(member))];
+  return { lines, intervals: body.intervals, placed: final.positions };
 }
 
 /**
@@ -269,11 +295,12 @@ function runOf({ opening, end, blocks }: BlockSeries, { from, to }: Period, keys
   const isWithin = (interval: number) => from <= interval && interval < to;
   const read: Run["read"] = async (take) => {
     let balance: bigint = householdBalance(opening, keys);
-    for await (const { lines, intervals } of blocks) {
-      for (const line of lines) if (line.booked < from) balance += changeOf(line);
+    for await (const { lines, intervals, placed } of blocks) {
+      for (const line of lines) if (line.booked < from) balance += ledgerChangeOf(line);
       take({
         lines: lines.filter(({ booked }) => isWithin(booked)),
         intervals: intervals.filter(({ interval }) => isWithin(interval)),
+        placed: placed.filter(({ booked }) => isWithin(booked)),
       });
     }
     return balance;

@@ -94,7 +94,11 @@ export class LedgerQueries {
         const payments = sums.coins.has("payment") ? await past.payments(period) : [];
         const postings = payments.filter(({ reason }) => isOffLedger({ text: reason }));
         const posted = totalOf(postings, ({ amount }) => amount);
-        periods.push({ ...sums.view(), ...(posted !== 0n && { posted: `${posted}` }) });
+        periods.push({
+          ...sums.view(),
+          ...(posted !== 0n && { posted: `${posted}` }),
+          ...((await ledger.isProvisional(period)) && { isProvisional: true }),
+        });
       }
       return { schema: "edso.household-sums/1", periods, isComplete: past.isComplete() };
     });
@@ -193,7 +197,7 @@ export class LedgerQueries {
     const { context, head } = await standing();
     const of = `${context.voters.chainId} ${head.name}`;
     if (this.#ledger === null || of !== this.#of || !(await this.#ledger.canFollow(head))) {
-      this.#ledger = new OwnLedger(context, agent);
+      this.#ledger = new OwnLedger(context, agent, this.#modules.bills);
       this.#of = of;
       this.#streetTrades = new LruCache(MAX_STREET_TRADES);
       this.#sums = new LruCache(MAX_SUMS);

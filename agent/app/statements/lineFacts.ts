@@ -1,7 +1,9 @@
 /**
  * Finds a statement line and its reading. The gateway and the browser that verifies the line share this code.
  */
+
 import type { LineView, ProofView } from "../../api/household/accounts.ts";
+import type { Difference } from "../../core/ledger/reports/difference.ts";
 import { type FilteredBlock, refWithin } from "../../core/ledger/reports/filteredBlock.ts";
 import { formatLineRef, type LineRef, SECTIONS } from "../../core/ledger/reports/lineRef.ts";
 import { possibleSaving, savedBy } from "../../core/ledger/reports/savings.ts";
@@ -50,7 +52,7 @@ export function lineFacts(
 }
 
 /** Converts a statement line to its JSON form, without the counterparty's name. */
-export function lineFigures(line: StatementLine): Omit<LineView, "counterparty"> {
+export function lineFigures(line: StatementLine | Difference): Omit<LineView, "counterparty"> {
   return {
     reference: formatLineRef(line.ref),
     interval: line.interval,
@@ -58,6 +60,7 @@ export function lineFigures(line: StatementLine): Omit<LineView, "counterparty">
     reason: line.payment?.reason ?? null,
     ...(typeof line.payment?.booksBack === "number" && { isReversal: true }),
     ...(line.isRestOfCondition && { isRestOfCondition: true }),
+    ...("cause" in line && { cause: line.cause }),
     receivedWh: Number(line.received),
     givenWh: Number(line.given),
     price: line.price === null ? null : String(line.price),

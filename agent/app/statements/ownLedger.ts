@@ -1,11 +1,14 @@
 /** Caches what the web UI reads of the ledger. Pruned blocks are read from the statement archives. */
 
 import type { LocalApi } from "../../api/endpoints.ts";
+import type { IntervalRange } from "../../api/household/endpoints.ts";
+import type { Bill } from "../../api/printed/bills.ts";
 import { LruCache } from "../../base/lruCache.ts";
 import type { VoterKey } from "../../core/consensus/certificate.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { contextUpTo, knownVoters, votersAfterStoredEntry } from "../../core/ledger/chain/knownVoters.ts";
 import { type OpenedArchive, withArchive } from "../../core/ledger/reports/archive.ts";
+import type { FinalBlock } from "../../core/ledger/reports/difference.ts";
 import { type FilteredBlock, filteredBlockOf } from "../../core/ledger/reports/filteredBlock.ts";
 import { type InclusionProof, inclusionProofOf } from "../../core/ledger/reports/inclusionProof.ts";
 import {
@@ -15,6 +18,7 @@ import {
   withRosterHistoryEntry,
 } from "../../core/ledger/reports/streetHistory.ts";
 import { genesisState, type LedgerContext, votersAt } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { type Height, height } from "../../core/units.ts";
 import { type BlockReader, firstBlockReaching } from "../../history/storedBlocks.ts";
@@ -23,15 +27,20 @@ import type { ArchiveRange } from "../../ports/archiveStore.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import { AppError } from "../failures/appError.ts";
 import { blockAt, oldestWholeBlock, type ReadBlock } from "../ledger/reader/blocks.ts";
+import { finalBlock } from "../ledger/reader/finalBlock.ts";
 import { readArchive, rosterHistoryOf } from "../ledger/reader/history.ts";
-import { headAndBase, type LedgerStates } from "../ledger/reader/states.ts";
-import type { BlockSource } from "../ledger/source.ts";
+import { headAndBase, headState, type LedgerStates } from "../ledger/reader/states.ts";
+import type { StateSource } from "../ledger/source.ts";
+import { countedPart, finalSinceMsOf, isProvisional } from "./finalSince.ts";
 
 /** The block cache, in encoded bytes. It holds a day of a small street, or a few blocks of a large one. */
 const HELD_BLOCK_BYTES = 1_048_576;
 
 export type LedgerApi = Pick<LocalApi, "stateAfter" | "changeAbove" | "volumes" | "volume" | "frames"> &
-  BlockReader;
+  BlockReader &
+  Pick<StateSource, "differences">;
+/** Reads the bills that the gateway has received under one of its household's keys. */
+type OwnBills = (keys: ReadonlySet<string>) => Promise<readonly Bill[]>;
 /** The extent of the agent's ledger, and the name of its household. */
 export type LedgerHead = {
   readonly name: string;
@@ -40,8 +49,11 @@ export type LedgerHead = {
   readonly base: number;
   readonly lastInterval: number | null;
 };
-/** The household's part of a block, and the whole block unless it has been pruned. */
-export type Entry = { readonly filtered: FilteredBlock; readonly whole: Block | null };
+/** The household's part of a block with its differences, and the whole block unless it has been pruned. */
+export type Entry = {
+  readonly filtered: FilteredBlock & { readonly block: FinalBlock };
+  readonly whole: Block | null;
+};
 
 /**
  * Reads and caches the household's part of the ledger for one epoch. Only one caller may use it at a time.
@@ -52,7 +64,10 @@ export class OwnLedger {
   keys: ReadonlySet<MemberId> = new Set();
   head: LedgerHead = { name: "", height: 0, blockHash: "", base: 0, lastInterval: null };
   readonly #agent: LedgerApi;
-  readonly #source: BlockSource & { readonly history: LedgerApi };
+  readonly #bills: OwnBills;
+  #finalSinceMs: number | null = null;
+  #headState: LedgerState | null = null;
+  readonly #source: StateSource & { readonly history: LedgerApi };
   readonly #blocks = new LruCache<number, ReadBlock>(HELD_BLOCK_BYTES);
   #archiveRanges: readonly ArchiveRange[] = [];
   #archive: OpenedArchive | null = null;
@@ -62,14 +77,16 @@ export class OwnLedger {
   #oldestWhole = 1;
   #lastFound = 0;
 
-  constructor(context: LedgerContext, agent: LedgerApi) {
+  constructor(context: LedgerContext, agent: LedgerApi, bills: OwnBills = async () => []) {
     this.context = context;
+    this.#bills = bills;
     this.#agent = agent;
     this.#source = {
       head: async () => this.head,
       block: (at) => this.#stored(at),
       history: agent,
       unreadable,
+      ...(agent.differences && { differences: agent.differences }),
     };
     this.streetHistory = openStreetHistory(context.genesis, genesisState(context), context.epochs);
   }
@@ -117,6 +134,19 @@ export class OwnLedger {
     return headAndBase({ source: this.#source, context: this.context });
   }
 
+  /** Returns the time from which differences count. */
+  async finalSinceMs(): Promise<number> {
+    this.#finalSinceMs ??= finalSinceMsOf(await this.#bills(this.keys));
+    return this.#finalSinceMs;
+  }
+
+  /** Returns true if the street still awaits readings for a period. */
+  async isProvisional(period: IntervalRange): Promise<boolean> {
+    if (this.#headState?.height !== this.head.height)
+      this.#headState = await headState({ source: this.#source, context: this.context });
+    return isProvisional(this.#headState, period, this.context.genesis.intervalMs);
+  }
+
   nameOf(account: string): string {
     return this.streetHistory.households.get(account as MemberId)?.name ?? account;
   }
@@ -125,9 +155,18 @@ export class OwnLedger {
   async entryFrom(interval: number): Promise<Entry> {
     const range = this.#archiveRanges.find(({ to, last }) => interval < to && last <= this.head.base);
     const filtered = range && (await this.#opened(range)).find(({ block }) => interval <= block.header.to);
-    if (filtered !== undefined) return { filtered, whole: null };
+    if (filtered !== undefined)
+      return { filtered: await this.#counted(filtered, filtered.block), whole: null };
     const whole = await this.#search(interval);
-    return { filtered: filteredBlockOf(whole, this.keys), whole };
+    const final = await finalBlock({ source: this.#source, context: this.context }, whole);
+    return { filtered: await this.#counted(filteredBlockOf(whole, this.keys), final), whole };
+  }
+
+  /** Adds the differences that count to the household's part of a block. */
+  async #counted(filtered: FilteredBlock, block: FinalBlock): Promise<Entry["filtered"]> {
+    const { final } = await countedPart(block, () => this.finalSinceMs(), this.context.genesis.intervalMs);
+    const { header, body } = filtered.block;
+    return { ...filtered, block: { header, body, ...(final && { final }) } };
   }
 
   /**

@@ -1,14 +1,16 @@
 /** Lists the household's statement lines and builds the proof of a line. */
+
 import type { LinesView, LineView, ProofView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import { toHex } from "../../core/bytes.ts";
+import type { Difference, FinalBlock } from "../../core/ledger/reports/difference.ts";
 import {
   type FilteredBlock,
   filteredBlockLines,
   refWithin,
 } from "../../core/ledger/reports/filteredBlock.ts";
 import { encodeInclusionProof } from "../../core/ledger/reports/inclusionProof.ts";
-import type { LineRef } from "../../core/ledger/reports/lineRef.ts";
+import { formatLineRef, type LineRef, SECTIONS } from "../../core/ledger/reports/lineRef.ts";
 import type { StatementLine } from "../../core/ledger/reports/statementLine.ts";
 import { isPointIn } from "../../core/ledger/reports/streetHistory.ts";
 import { lateEntryAt, lateView } from "./lateFacts.ts";
@@ -33,7 +35,8 @@ export async function ownLines(
   let to = Math.min(period.to, ledger.end);
   while (to > from && lines.length < ENOUGH_LINES && performance.now() < untilMs) {
     const { filtered } = await ledger.entryFrom(to - 1);
-    const found = filteredBlockLines(filtered, ledger.keys, ledger.streetHistory).filter(
+    const ofLedger = filteredBlockLines(filtered, ledger.keys, ledger.streetHistory);
+    const found = [...ofLedger, ...ownDifferences(filtered.block, ledger)].filter(
       ({ booked }) => from <= booked && booked < to,
     );
     lines.push(...found.reverse().map((line) => lineView(line, filtered, ledger)));
@@ -48,7 +51,7 @@ export async function ownLines(
  */
 export async function ownProof(ledger: OwnLedger, agent: LedgerApi, ref: LineRef): Promise<ProofView | null> {
   const proven = await ledger.proven(ref.height);
-  const facts = proven && lineFacts(proven.filtered, ledger.keys, ref);
+  const facts = proven && (await factsOf(ledger, proven.filtered, ref));
   if (proven === null || facts === null) return null;
   const { households } = ledger.streetHistory;
   const reading = facts.signed?.reading;
@@ -66,6 +69,18 @@ export async function ownProof(ledger: OwnLedger, agent: LedgerApi, ref: LineRef
       voters: (await ledger.voters(ref.height)).map(keyOf),
     },
   };
+}
+
+/** A difference is not part of its block, so no single reading proves it. */
+async function factsOf(ledger: OwnLedger, filtered: FilteredBlock, ref: LineRef) {
+  if (ref.section !== SECTIONS.difference) return lineFacts(filtered, ledger.keys, ref);
+  const { block } = (await ledger.entryFrom(filtered.block.header.from)).filtered;
+  const line = ownDifferences(block, ledger).find((one) => formatLineRef(one.ref) === formatLineRef(ref));
+  return line ? { line, signed: null } : null;
+}
+
+function ownDifferences({ final }: FinalBlock, { keys }: OwnLedger): readonly Difference[] {
+  return final?.differences.filter(({ member }) => keys.has(member)) ?? [];
 }
 
 function lineView(line: StatementLine, filtered: FilteredBlock, ledger: OwnLedger): LineView {

@@ -1,5 +1,5 @@
 /** Reads the household's daily totals for one query. */
-import type { HouseholdTotals } from "../../history/totals/householdTotals.ts";
+import { countedTotals, type HouseholdTotals } from "../../history/totals/householdTotals.ts";
 import { householdFiles } from "../../history/totals/openTotals.ts";
 import { seriesOf, type TotalsFile, type TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import type { OwnLedger } from "./ownLedger.ts";
@@ -34,7 +34,8 @@ export class OwnTotals {
     const file = this.#usable.find(({ from, to }) => from <= interval && interval < to);
     if (file === undefined) return null;
     if (this.#last?.file !== file) {
-      const totals = this.#files.read<HouseholdTotals>(file);
+      const since = async () => (await ledger.finalSinceMs()) / ledger.context.genesis.intervalMs;
+      const totals = await countedTotals(this.#files.read<HouseholdTotals>(file), file, since);
       this.#last = { file, day: totals && { from: file.from, totals } };
     }
     return this.#last.day;

@@ -31,9 +31,9 @@ export type PricingTerms = {
 
 const NO_POLICY = "no policy was in force, so nothing was charged or paid";
 const NOT_TRADED =
-  "the energy could no longer be traded, and is priced so that reporting late gives no advantage";
+  "the ledger does not trade this energy, and prices it so that reporting late gives no advantage; the final settlement replaces that price";
 const DROPPED_PRICES =
-  "the period began more than 35 days before it was settled; the ledger drops replaced prices after that time and uses a price of 0 in their place, so if the prices had changed, ask the treasurer for an adjustment";
+  "the period began more than 35 days before it was settled; the ledger drops replaced prices after that time and uses a price of 0 in their place, whereas the final settlement takes the prices from the blocks";
 
 const LATE_CAUSES: Readonly<Record<LateView["cause"], string>> = {
   "reported-late": "reported late",

@@ -1,23 +1,33 @@
 /** Adds up the dues of a period from the daily totals, and from the blocks that they do not cover. */
 
 import { addToDues, type Dues, openDues } from "../../core/ledger/reports/dues.ts";
+import { addFinalToDues, type FinalEntry, finalEntriesOf } from "../../core/ledger/reports/finalDues.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
-import { openStreetHistory, type StreetHistory, withBlock } from "../../core/ledger/reports/streetHistory.ts";
+import {
+  newestKeyOf,
+  openStreetHistory,
+  type StreetHistory,
+  withBlock,
+} from "../../core/ledger/reports/streetHistory.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import { type AccountTotals, addRunToDues } from "../../history/totals/accountTotals.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import { type AccountTotals, addRunToDues, finalEntriesIn } from "../../history/totals/accountTotals.ts";
 import { HeldChain } from "../../history/totals/heldChain.ts";
 import { accountFiles } from "../../history/totals/openTotals.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import { AppError } from "../failures/appError.ts";
 import { heightReaching, readBlocks } from "../ledger/reader/blocks.ts";
 import { prunedDetail } from "../ledger/reader/failures.ts";
+import { finalBlock } from "../ledger/reader/finalBlock.ts";
 import { firstState } from "../ledger/reader/states.ts";
-import type { LedgerSource, Progress } from "../ledger/source.ts";
+import type { LedgerSource, OpenLedger, Progress } from "../ledger/source.ts";
+import { type FinalSinceMs, SINCE_THE_START } from "./finalSince.ts";
 
 export type DuesLedger = {
   readonly source: LedgerSource;
   readonly context: LedgerContext;
   readonly files: TotalsFiles;
+  readonly finalSinceMs?: FinalSinceMs;
 };
 
 export type ReadDues = {
@@ -29,7 +39,10 @@ export type ReadDues = {
 };
 
 /** A source of blocks. `onBlock` is called with the height of each block that is read. */
-type Blocks = { readonly source: LedgerSource; readonly onBlock: (height: number) => void };
+type Blocks = OpenLedger & { readonly onBlock: (height: number) => void };
+
+/** The ledger's dues, and the entries of the final settlement in the same blocks. */
+type Collected = ReadDues & { readonly final: FinalEntry[] };
 
 /**
  * Adds up the dues of a period. The sums start at the ledger's first state, because dues also list the
@@ -39,24 +52,37 @@ type Blocks = { readonly source: LedgerSource; readonly onBlock: (height: number
  * @throws AppError `LEDGER_NO_INTERVAL` if the period starts before that state; otherwise as {@link
  *   readBlocks}
  */
-export async function readDues(
+export async function readDues(ledger: DuesLedger, period: Period, progress?: Progress): Promise<ReadDues> {
+  const { final, ...read } = await collect(ledger, period, progress);
+  if (final.length === 0) return read;
+
+  const { context, finalSinceMs = SINCE_THE_START } = ledger;
+  const { intervalMs } = context.genesis;
+  addFinalToDues(read.dues, final, {
+    since: (await finalSinceMs()) / intervalMs,
+    householdOf: (account) => newestKeyOf(read.book.successors, account as MemberId),
+  });
+  return read;
+}
+
+async function collect(
   { source, context, files }: DuesLedger,
   period: Period,
   progress?: Progress,
-): Promise<ReadDues> {
+): Promise<Collected> {
   const head = await source.head();
   const begin = await firstState({ source, context }, head);
   if (begin.height > 0 && period.from < begin.nextInterval)
     throw new AppError("LEDGER_NO_INTERVAL", { interval: period.from, ...prunedDetail(begin.height) });
   const book = openStreetHistory(context.genesis, begin, context.epochs);
-  const read: ReadDues = { dues: openDues(period, begin.money), book, isWhole: false };
+  const read: Collected = { dues: openDues(period, begin.money), book, isWhole: false, final: [] };
   if (head === null) return read;
   const { block, history } = source;
   const chain = new HeldChain({ context, head, block, archives: [], archive: history.volume });
   // Finding the period's last block costs extra reads, and only the progress bar needs it.
   const last = progress ? await heightReaching(source, head, period.to - 1) : head.height;
   const total = Math.min(last, head.height) - begin.height;
-  const blocks = { source, onBlock: (at: number) => progress?.(at - begin.height, total) };
+  const blocks = { source, context, onBlock: (at: number) => progress?.(at - begin.height, total) };
   let next = begin.height + 1;
   for (const file of await accountFiles(files, chain, context)) {
     const totals = file.last < next ? null : files.read<AccountTotals>(file);
@@ -71,13 +97,14 @@ export async function readDues(
  * Adds the runs of one totals file from the block `next` on, and the blocks before and between those runs.
  * Returns the height of the next block to add.
  */
-async function addDay(read: ReadDues, blocks: Blocks, totals: AccountTotals, next: number) {
+async function addDay(read: Collected, blocks: Blocks, totals: AccountTotals, next: number) {
   let at = next;
   for (const { first } of totals.runs) {
     if (first < at) continue;
     await addBlocks(read, blocks, at, first - 1);
     if (read.isWhole) break;
     const run = addRunToDues(read.dues, totals, first);
+    if (run !== null) read.final.push(...finalEntriesIn(totals, run));
     at = run === null ? first : run.last + 1;
     read.isWhole = run !== null && run.to >= read.dues.period.to;
     if (read.isWhole) break;
@@ -85,11 +112,12 @@ async function addDay(read: ReadDues, blocks: Blocks, totals: AccountTotals, nex
   return at;
 }
 
-async function addBlocks(read: ReadDues, blocks: Blocks, first: number, last: number): Promise<void> {
+async function addBlocks(read: Collected, blocks: Blocks, first: number, last: number): Promise<void> {
   if (first > last) return;
   for await (const { block } of readBlocks(blocks.source, first, last)) {
     blocks.onBlock(block.header.height);
     addToDues(read.dues, block);
+    read.final.push(...finalEntriesOf(await finalBlock(blocks, block)));
     read.book = withBlock(read.book, block);
     read.isWhole = block.header.to + 1 >= read.dues.period.to;
     if (read.isWhole) return;

@@ -13,6 +13,7 @@ import type { Period } from "../../core/ledger/reports/statement.ts";
 import {
   addInterval,
   addLine,
+  addMetered,
   joinedSums,
   openSums,
   type RunningSums,
@@ -23,6 +24,7 @@ import type { MemberId } from "../../core/membership/address.ts";
 import { gapsIn } from "../../history/totals/gaps.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import type { OpenLedger, Progress } from "../ledger/source.ts";
+import { type FinalSinceMs, SINCE_THE_START } from "./finalSince.ts";
 import {
   type HouseholdLedger,
   type HouseholdQuery,
@@ -56,6 +58,7 @@ export type StatementRequest = {
   readonly partsOf: PartsOf | null;
   /** The daily totals from which a summary takes whole days. If it is null, all blocks are read. */
   readonly totals: TotalsFiles | null;
+  readonly finalSinceMs?: FinalSinceMs;
 };
 
 /**
@@ -76,6 +79,7 @@ export async function readStatement(
 
 /** Combines the days from the daily totals with the runs of blocks around them. */
 class StatementReader implements Reader {
+  readonly finalSinceMs: FinalSinceMs;
   readonly #ledger: OpenLedger;
   readonly #request: StatementRequest;
   readonly #progress: Progress;
@@ -89,6 +93,7 @@ class StatementReader implements Reader {
   #done = 0;
 
   constructor(ledger: OpenLedger, request: StatementRequest, progress: Progress) {
+    this.finalSinceMs = request.finalSinceMs ?? SINCE_THE_START;
     this.#ledger = ledger;
     this.#request = request;
     this.#progress = progress;
@@ -179,8 +184,9 @@ function adderOf(parts: readonly DatedSums[], { keys }: Run): (facts: OwnFacts) 
     if (last === undefined) throw new RangeError(`interval ${interval} is after the end of its run`);
     return last.sums;
   };
-  return ({ lines, intervals }) => {
+  return ({ lines, intervals, placed }) => {
     for (const line of lines) addLine(sumsAt(line.booked), line);
     for (const settled of intervals) addInterval(sumsAt(settled.interval), settled, keys);
+    for (const energy of placed) addMetered(sumsAt(energy.booked), [energy], keys);
   };
 }

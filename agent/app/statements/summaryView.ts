@@ -26,7 +26,7 @@ export function summaryView(
     neighbours: read.neighbours,
     parts: read.parts.map(({ date, sums, ...period }) => {
       const opening = balance;
-      balance += balanceChange(sums);
+      balance += balanceChange(sums) - sums.differences;
       return { date, ...sumsOf({ period, opening, sums }, intervalMs) };
     }),
   };

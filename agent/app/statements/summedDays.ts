@@ -12,6 +12,7 @@ import { DAY_MS } from "../../core/units.ts";
 import { HeldChain } from "../../history/totals/heldChain.ts";
 import {
   addNeighboursOf,
+  countedTotals,
   HouseholdSums,
   type HouseholdTotals,
 } from "../../history/totals/householdTotals.ts";
@@ -43,18 +44,19 @@ export type SummedDays = BlockExtent & { readonly parts: DatedSums[]; readonly n
 export async function summedDays(
   { source, context }: OpenLedger,
   files: TotalsFiles,
-  { head, keys, period }: HouseholdQuery,
+  { head, keys, period, finalSinceMs }: HouseholdQuery,
   partsOf: PartsOf,
 ): Promise<readonly SummedDays[]> {
   if ((period.to - period.from) * context.genesis.intervalMs < DAY_MS) return [];
   const archives = await archivesUpTo(source, head.base);
   const archive = source.history.volume.bind(source.history);
   const chain = new HeldChain({ ...source, context, head, archives, archive });
+  const since = async () => (await finalSinceMs()) / context.genesis.intervalMs;
   const all: SummedDays[] = [];
   for (const file of await householdFiles(files, chain, seriesOf("household", context, keys), period.from)) {
     const before = all.at(-1);
     if (file.from < Math.max(period.from, before?.to ?? 0) || file.to > period.to) continue;
-    const totals = files.read<HouseholdTotals>(file);
+    const totals = await countedTotals(files.read<HouseholdTotals>(file), file, since);
     const parts = totals && partsOfFile(totals, file, partsOf);
     if (totals === null || parts === null) continue;
     const days: SummedDays =

@@ -4,11 +4,17 @@
  */
 
 import type { PeriodView, StatementLineView, StatementView } from "../../api/printed/statement.ts";
+import type { Difference } from "../../core/ledger/reports/difference.ts";
 import { formatLineRef } from "../../core/ledger/reports/lineRef.ts";
 import { savedBy } from "../../core/ledger/reports/savings.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { changeOf, type StatementLine } from "../../core/ledger/reports/statementLine.ts";
-import { balanceChange, energyOf, type RunningSums } from "../../core/ledger/reports/statementSums.ts";
+import {
+  balanceChange,
+  energyOf,
+  ledgerChangeOf,
+  type RunningSums,
+} from "../../core/ledger/reports/statementSums.ts";
 import type { StreetHistory } from "../../core/ledger/reports/streetHistory.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
@@ -21,7 +27,7 @@ export type StreamedStatement = Omit<StatementView, "lines"> & {
 };
 
 /** The household whose statement it is, and the currency of its amounts. */
-export type Addressee = Pick<StatementView, "member" | "currency">;
+export type Addressee = Pick<StatementView, "member" | "currency" | "isProvisional">;
 
 /** A period with its sums and its opening balance, in millionths of a ledger unit. */
 export type SummedPeriod = { readonly period: Period; readonly opening: bigint; readonly sums: RunningSums };
@@ -36,7 +42,8 @@ export function periodView({ period, opening, sums }: SummedPeriod, intervalMs: 
     fromInterval: period.from,
     toInterval: period.to,
     openingMicroCoins: String(opening),
-    closingMicroCoins: String(opening + balanceChange(sums)),
+    closingMicroCoins: String(opening + balanceChange(sums) - sums.differences),
+    ...(sums.differences !== 0n && { differencesMicroCoins: String(sums.differences) }),
     energyWh: Object.fromEntries(energies) as StatementView["energyWh"],
     missingIntervals: sums.missingIntervals,
     ...(sums.offLedger.size > 0 && {
@@ -71,7 +78,7 @@ export function* statementJson({ batches, ...head }: StreamedStatement): Generat
 }
 
 export function statementLineView(
-  line: StatementLine,
+  line: StatementLine | Difference,
   book: StreetHistory,
   intervalMs: number,
 ): Omit<StatementLineView, "balanceMicroCoins"> {
@@ -97,6 +104,7 @@ export function statementLineView(
     ...(line.direct !== undefined && { directMicroCoins: String(line.direct) }),
     ...(line.isRestOfCondition && { isRestOfCondition: true }),
     ...(line.payment && { payment: line.payment }),
+    ...("cause" in line && { cause: line.cause }),
   };
 }
 
@@ -105,7 +113,7 @@ function* lineViews({ spools, opening, book }: ReadStatement, intervalMs: number
   for (const spool of spools)
     for (const lines of spool.batches())
       yield lines.map((line): StatementLineView => {
-        balance += changeOf(line);
+        balance += ledgerChangeOf(line);
         return { ...statementLineView(line, book, intervalMs), balanceMicroCoins: String(balance) };
       });
 }

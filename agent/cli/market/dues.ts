@@ -4,7 +4,9 @@ import { Command } from "commander";
 import type { DuesView } from "../../api/printed/market.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { isProvisional } from "../../app/statements/finalSince.ts";
 import { type DuesLedger, readDues } from "../../app/statements/readDues.ts";
+import { finalSinceIn } from "../../app/statements/storedFinalSince.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { greatest } from "../../core/integers.ts";
 import { type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
@@ -67,12 +69,19 @@ async function printDues(flags: Flags, dependencies: CliDependencies): Promise<v
       `invalid --month ${JSON.stringify(flags.month)}`,
       "use a year and a month, such as 2027-01",
     );
-  const files = new TotalsFiles(placesOf(flags, dependencies).dataDirectory);
+  const { dataDirectory } = placesOf(flags, dependencies);
+  const files = new TotalsFiles(dataDirectory);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const terms = await streetTerms({ source, context }, dependencies.terminal);
     const time = timeOf(flags, dependencies, "local", terms.timeZone);
     const month = flags.month ?? laterDate(dateAt(time, dependencies.nowMs(), "month"), -1);
-    const view = await duesView({ source, context, files, ...terms }, month, time, dependencies.terminal);
+    const finalSinceMs = finalSinceIn(dataDirectory, context.genesis.intervalMs);
+    const view = await duesView(
+      { source, context, files, finalSinceMs, ...terms },
+      month,
+      time,
+      dependencies.terminal,
+    );
     if (flags.csv === true) dependencies.terminal.out(duesCsv(view, separatorOf(flags)));
     else print(flags, dependencies, view, () => wrapped(duesText(view), dependencies.terminal.columns));
     warnOfNoPrices(terms, dependencies.terminal);
@@ -107,7 +116,17 @@ async function duesView(
   });
   const terms = currency !== null &&
     state !== null && { currency, ...termsIn(period, context.genesis, state, book) };
-  return { schema: "edso.dues/1", month, timeZone: time.zone, ...terms, isWhole, accounts, payments };
+  const isOpen = state !== null && isProvisional(state, period, intervalMs);
+  return {
+    schema: "edso.dues/1",
+    month,
+    timeZone: time.zone,
+    ...terms,
+    isWhole,
+    ...(isOpen && { isProvisional: true }),
+    accounts,
+    payments,
+  };
 }
 
 /** Returns who paid the supplier in the settled part of a period. Without a tariff, the street did. */
@@ -132,7 +151,7 @@ function termsIn(
 
 function duesText(view: DuesView): string {
   const { month, timeZone, isWhole, accounts, payments, currency = null, supplierPaidBy = [] } = view;
-  const title = `${month} (${timeZone})${isWhole ? "" : ", partly settled"}`;
+  const title = `${month} (${timeZone})${isWhole ? "" : ", partly settled"}${view.isProvisional ? ", provisional until missing readings arrive" : ""}`;
   if (accounts.length === 0)
     return `${title}: no money had been posted by then; use --month to choose another month\n`;
   const rows = accounts.map((account) => accountRow(account, currency));

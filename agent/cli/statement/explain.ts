@@ -6,9 +6,11 @@ import { AppError, usageError } from "../../app/failures/appError.ts";
 import { withLaterHouseholds } from "../../app/ledger/laterHouseholds.ts";
 import { readBlocks } from "../../app/ledger/reader/blocks.ts";
 import { archiveError, missingBlockError } from "../../app/ledger/reader/failures.ts";
+import { finalBlock } from "../../app/ledger/reader/finalBlock.ts";
 import { archivesUpTo, readArchive } from "../../app/ledger/reader/history.ts";
 import { firstState, snapshotBefore } from "../../app/ledger/reader/states.ts";
 import type { LedgerSource } from "../../app/ledger/source.ts";
+import { DIFFERENCE_TEXTS } from "../../app/statements/differenceText.ts";
 import { type PricingTerms, pricingOf } from "../../app/statements/pricing.ts";
 import { readingProof } from "../../app/statements/readingProof.ts";
 import { statementLineView } from "../../app/statements/view.ts";
@@ -18,10 +20,10 @@ import { blockHash } from "../../core/ledger/blocks/block.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
 import { withArchive } from "../../core/ledger/reports/archive.ts";
 import { bookedPostings, chargeSides } from "../../core/ledger/reports/coinLines.ts";
+import { type Difference, type FinalBlock, finalLines } from "../../core/ledger/reports/difference.ts";
 import { refWithin } from "../../core/ledger/reports/filteredBlock.ts";
 import { isInclusionProofValid } from "../../core/ledger/reports/inclusionProof.ts";
-import { formatLineRef, type LineRef, parseLineRef } from "../../core/ledger/reports/lineRef.ts";
-import { statementLines } from "../../core/ledger/reports/statementLine.ts";
+import { formatLineRef, type LineRef, parseLineRef, SECTIONS } from "../../core/ledger/reports/lineRef.ts";
 import {
   openStreetHistory,
   type StreetHistory,
@@ -51,7 +53,7 @@ type Fact = { readonly members: readonly MemberId[]; readonly readings: readonly
 
 /** A block, or this household's inclusion proof for it, with the reference adjusted to that content. */
 type Found = Pick<ExplainedLine["block"], "isBound" | "isDropped"> & {
-  readonly block: Block;
+  readonly block: FinalBlock;
   readonly ref: LineRef;
   readonly book: StreetHistory;
 };
@@ -80,7 +82,7 @@ async function explainLine(text: string, flags: Flags, dependencies: CliDependen
     const time = timeOf(flags, dependencies, "local", timeZone);
     const found = await blockAt(source, context, ref);
     const { book } = found;
-    const fact = factOf(found.block, found.ref);
+    const fact = ref.section === SECTIONS.difference ? differenceFact(found) : factOf(found.block, found.ref);
     if (fact === null) throw new AppError("LINE_UNKNOWN", { reference: text, height: ref.height });
     const proofs = fact.readings.map((signed) =>
       readingProof({ source, verify: dependencies.verify, book, self }, found.block.header, signed),
@@ -111,8 +113,9 @@ async function blockAt(source: LedgerSource, context: LedgerContext, ref: LineRe
     let book = withPrices(await withLaterHouseholds(ledger, opened, first, begin.height), begin);
     for await (const { block } of readBlocks(source, begin.height + 1, ref.height)) {
       book = withBlock(book, block);
-      if (block.header.height === ref.height)
-        return { block, ref, book, isBound: isBound(block), isDropped: false };
+      if (block.header.height !== ref.height) continue;
+      const final = ref.section === SECTIONS.difference ? await finalBlock(ledger, block) : block;
+      return { block: final, ref, book, isBound: isBound(block), isDropped: false };
     }
   }
   throw new AppError("LEDGER_NO_BLOCK", { height: ref.height, newestHeight: newest });
@@ -135,6 +138,25 @@ async function inclusionProofAt(
   if (!isInclusionProofValid(inclusionProof)) throw archiveError(range, "VOLUME_UNPROVEN");
   const book = withArchive(openStreetHistory(context.genesis, archive.opening, context.epochs), archive);
   return { block: inclusionProof.block, ref: within, book, isBound: true, isDropped: true };
+}
+
+function differenceAt({ block, ref }: Pick<Found, "block" | "ref">): Difference | undefined {
+  return block.final?.differences.find((one) => formatLineRef(one.ref) === formatLineRef(ref));
+}
+
+/** A difference follows from the block's late readings that cover its interval. */
+function differenceFact(found: Found): Fact | null {
+  const difference = differenceAt(found);
+  if (difference === undefined) return null;
+  const { member, cause, interval } = difference;
+  const readings = found.block.body.late
+    .map(({ signed }) => signed)
+    .filter(({ reading }) => cause === "neighbour-reading" || reading.member === member)
+    .filter(({ reading: { content, interval: last } }) => {
+      const first = content.kind === "spanning" ? content.from : last;
+      return first <= interval && interval <= last;
+    });
+  return { members: [member], readings };
 }
 
 function factOf({ body }: Block, { section, interval, place }: LineRef): Fact | null {
@@ -195,7 +217,7 @@ function explainedLine(
 ): ExplainedLine {
   const nameOf = (member: MemberId) => book.households.get(member)?.name ?? member;
   const lines = members.flatMap((member) =>
-    statementLines(block, new Set([member]), supplierFuelIn(book))
+    finalLines(block, new Set([member]), supplierFuelIn(book))
       .filter((line) => formatLineRef(line.ref) === formatLineRef(ref))
       .map((line) => ({
         member: nameOf(member),
@@ -203,6 +225,7 @@ function explainedLine(
         reference,
       })),
   );
+  const difference = differenceAt({ block, ref });
   const { height, dso, term } = block.header;
   return {
     schema: "edso.explain/1",
@@ -210,7 +233,9 @@ function explainedLine(
     ...(currency !== null && { currency }),
     block: { height, blockHash: blockHash(block.header), dso: nameOf(dso), term, ...status },
     lines,
-    pricing: pricingOf(block, ref, { book, genesis, time, currency }),
+    pricing: difference
+      ? { policyVersion: null, correction: null, why: [DIFFERENCE_TEXTS[difference.cause].why] }
+      : pricingOf(block, ref, { book, genesis, time, currency }),
     readings,
   };
 }

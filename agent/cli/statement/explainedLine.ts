@@ -56,7 +56,7 @@ function lineText(line: ExplainedLine["lines"][number], unit: string): readonly 
   return [
     `  ${line.member}: ${line.kind}${line.counterparty === null ? "" : `, ${line.counterparty}`}; interval ${line.interval}, starting ${line.start}`,
     `           ${[energy, fuels, price, line.payment ? paymentText(line.payment, BigInt(line.amountMicroCoins)) : ""].filter((part) => part !== "").join("; ")}`,
-    `           balance change ${coinsText(line.changeMicroCoins)} ${unit}: ${parts}`,
+    `           ${line.cause ? "difference" : "balance change"} ${coinsText(line.changeMicroCoins)} ${unit}: ${parts}`,
     line.directMicroCoins === undefined
       ? ""
       : `           with the household's own supplier about ${coinsText(line.directMicroCoins)} ${unit}, which is not part of the balance`,

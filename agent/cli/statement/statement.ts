@@ -6,10 +6,17 @@
 import { Command, Option } from "commander";
 import type { SummaryView } from "../../api/printed/statement.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
+import { isProvisional } from "../../app/statements/finalSince.ts";
 import type { WantedPeriod } from "../../app/statements/householdLedger.ts";
 import { type ReadStatement, readStatement } from "../../app/statements/readStatement.ts";
+import { finalSinceIn } from "../../app/statements/storedFinalSince.ts";
 import { summaryView } from "../../app/statements/summaryView.ts";
-import { type StreamedStatement, statementJson, statementView } from "../../app/statements/view.ts";
+import {
+  type Addressee,
+  type StreamedStatement,
+  statementJson,
+  statementView,
+} from "../../app/statements/view.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
@@ -59,16 +66,22 @@ async function print(flags: Flags, dependencies: CliDependencies): Promise<void>
     const { intervalMs } = context.genesis;
     const terms = await streetTerms({ source, context }, terminal);
     const time = timeOf(flags, dependencies, flags.summary === true ? "local" : "UTC", terms.timeZone);
-    const household = { member, ...(terms.currency !== null && { currency: terms.currency }) };
     const by = flags.by ?? "day";
     const partsOf =
       flags.summary === true ? (period: Period) => periodsBy(by, time, period, intervalMs) : null;
     const period = periodOf(flags, time, context.genesis, dependencies.nowMs());
-    const totals = new TotalsFiles(placesOf(flags, dependencies).dataDirectory);
+    const { dataDirectory } = placesOf(flags, dependencies);
+    const totals = new TotalsFiles(dataDirectory);
+    const finalSinceMs = finalSinceIn(dataDirectory, intervalMs);
     const lines = await withReadingProgress(terminal, "intervals", (progress) =>
-      readStatement({ source, context }, { member, period, partsOf, totals }, progress),
+      readStatement({ source, context }, { member, period, partsOf, totals, finalSinceMs }, progress),
     );
     const read = await withEnergy(lines, { source, context }, flags, dependencies);
+    const household: Addressee = {
+      member,
+      ...(terms.currency !== null && { currency: terms.currency }),
+      ...(terms.state && isProvisional(terms.state, read.period, intervalMs) && { isProvisional: true }),
+    };
     const view = statementView(read, household, intervalMs);
     if (read.isPartial)
       terminal.error(

@@ -11,6 +11,7 @@ import type { LocalTime } from "../../input/localTime.ts";
 import { roundedAmount, signedSumText, sumText } from "../shared/terminal/money.ts";
 import { figureTable, NARROW_COLUMNS, wrapped } from "../shared/terminal/text.ts";
 import { directSum, savingsLines } from "./savingsText.ts";
+import { settlementLines } from "./settlementText.ts";
 import { CURRENCY_COLUMNS, ENERGIES, energyLines, neighbourTable } from "./text.ts";
 
 /** The label of each sum, in the order in which they are printed. */
@@ -65,6 +66,7 @@ export function summaryText(view: SummaryView, time: LocalTime): string {
           "",
           ...moneyTable(view),
           "",
+          ...settlementLines(view),
           ...savingsLines(view, view.currency ?? null),
           ...energyLines(view),
           ...partTable(view),
@@ -83,6 +85,7 @@ export function summaryCsv({ by, timeZone, currency, parts }: SummaryView, separ
   const rare = Object.entries(SUMS).filter(
     ([kind]) => RARE.includes(kind) && parts.some(({ microCoins }) => kind in microCoins),
   );
+  const hasDifferences = parts.some((part) => part.differencesMicroCoins !== undefined);
   const header = [
     `${by} (${timeZone})`,
     ...ENERGIES.map(([name, key]) => `${CSV_NAMES[key] ?? name.trim()} (Wh)`),
@@ -94,6 +97,7 @@ export function summaryCsv({ by, timeZone, currency, parts }: SummaryView, separ
       ...rare.map(([kind, name]) => CSV_NAMES[kind] ?? name),
     ].map((name) => `${name} (coins)`),
     ...(currency === undefined ? [] : CURRENCY_COLUMNS),
+    ...(hasDifferences ? ["final settlement, not in the balance (coins)"] : []),
   ];
   const rows = parts.map((part) => [
     part.date,
@@ -104,6 +108,7 @@ export function summaryCsv({ by, timeZone, currency, parts }: SummaryView, separ
     { coins: part.closingMicroCoins },
     ...rare.map(([kind]) => ({ coins: part.microCoins[kind] ?? 0n })),
     ...(currency === undefined ? [] : [currency, { coins: directSum(part) }, savedCell(part)]),
+    ...(hasDifferences ? [{ coins: part.differencesMicroCoins ?? 0n }] : []),
   ]);
   return csvText([header, ...rows], separator);
 }

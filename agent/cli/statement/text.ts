@@ -1,6 +1,7 @@
 /** Formats a statement as text and as CSV. */
 
 import type { PeriodView, StatementLineView, StatementView } from "../../api/printed/statement.ts";
+import { DIFFERENCE_TEXTS } from "../../app/statements/differenceText.ts";
 import type { StreamedStatement } from "../../app/statements/view.ts";
 import { type CsvCell, type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
 import { lineKindText } from "../../core/ledger/reports/lineKindText.ts";
@@ -10,6 +11,7 @@ import type { LocalTime } from "../../input/localTime.ts";
 import { sumText } from "../shared/terminal/money.ts";
 import { figureTable, fits, signedCoins, wrapped } from "../shared/terminal/text.ts";
 import { savingsLines } from "./savingsText.ts";
+import { settlementLines } from "./settlementText.ts";
 
 /** The label of each energy total. An indented total is a part of the one above it. */
 export const ENERGIES = [
@@ -63,6 +65,7 @@ export function* statementText(
     "",
     `  closing balance ${coins(view.closingMicroCoins)}`,
     "",
+    ...settlementLines(view),
     ...savingsLines(view, view.currency ?? null),
     "Run `edso explain REFERENCE` to trace a line back to the raw Modbus frames.",
   ]);
@@ -153,7 +156,7 @@ function csvRow(line: StatementLineView, time: LocalTime): readonly CsvCell[] {
     time.textOf(Date.parse(line.start)),
     line.priceMicroCoinsPerKwh === null ? "" : { coins: line.priceMicroCoinsPerKwh },
     ...[...termsOf(line), line.changeMicroCoins, line.balanceMicroCoins].map((coins) => ({ coins })),
-    line.payment?.reason ?? (line.isRestOfCondition ? CSV_REST : ""),
+    line.payment?.reason ?? line.cause ?? (line.isRestOfCondition ? CSV_REST : ""),
   ];
 }
 
@@ -251,9 +254,8 @@ function termsOf(line: StatementLineView): readonly [amount: bigint, fee: bigint
 
 function whatText(line: StatementLineView): string {
   if (line.payment !== undefined) return paymentText(line.payment, BigInt(line.amountMicroCoins));
-  return [lineKindText(line.kind), line.counterparty ?? "", line.isRestOfCondition ? `(${REST})` : ""]
-    .join(" ")
-    .trim();
+  const note = line.cause ? DIFFERENCE_TEXTS[line.cause].label : line.isRestOfCondition && REST;
+  return [lineKindText(line.kind), line.counterparty ?? "", note ? `(${note})` : ""].join(" ").trim();
 }
 
 function fuelsText({ fuels, receivedWh, givenWh }: StatementLineView): string {

@@ -8,13 +8,15 @@ import { isLedgerLine } from "../../app/accounts/bills/lineOrigin.ts";
 import { withRoundingShare } from "../../app/accounts/bills/runRounding.ts";
 import { isOffLedger } from "../../app/accounts/books/reservedTexts.ts";
 import { centsIn } from "../../app/accounts/document/billDocument.ts";
-import { sumParts } from "../../app/accounts/street/periodCharges.ts";
+import { localText } from "../../app/accounts/site/siteAccounts.ts";
+import { type PartSums, sumParts } from "../../app/accounts/street/periodCharges.ts";
 import { assertSettled } from "../../app/accounts/street/planStreetBills.ts";
 import { householdOf, type StreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
 import { streetFigures } from "../../app/accounts/street/streetFigures.ts";
 import { billPaymentOf, owedCents, paymentsFrom } from "../../app/accounts/street/streetPayments.ts";
 import { TreasuryError } from "../../app/accounts/street/treasuryError.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
+import { FINAL_SETTLEMENT_REVISION } from "../../core/ledger/reports/difference.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { intervalIndex } from "../../core/units.ts";
 import { readInputFile } from "../../files/inputFile.ts";
@@ -53,14 +55,19 @@ async function check(session: StreetSession, path: string): Promise<void> {
   const posted = (await paymentsFrom(street, period.from)).filter(
     ({ account }) => account === household.account,
   );
-  const { sums } = await sumParts(street, period, [{ ...period, household }]);
+  const { sums } = await sumParts(street, period, [{ ...period, household, kept: bill }]);
+  assertCheckable(street, bill, sums);
   // Which bills took a cent of the rounding depends on the treasurer's earlier bills, so only its size is checked.
   const share = [-1, 1].find((cents) => -cents === bill.figures.balanceRoundingCents) ?? 0;
-  const hasPostings = posted.some(({ reason }) => isOffLedger({ text: reason }));
-  const stated = amountsOf(bill, bill, hasPostings);
+  const differences = sums[0]?.differences ?? 0n;
+  const isPlain =
+    hasOnlyOwnPeriod(bill, differences) && !posted.some(({ reason }) => isOffLedger({ text: reason }));
+  const stated = amountsOf(bill, bill, isPlain);
   const differing = sums.flatMap((one) => {
     const { figures, prices } = streetFigures(street, one, posted);
-    const computed = amountsOf({ figures: withRoundingShare(figures, share), prices }, bill, hasPostings);
+    const offLedgerMicroCoins = `${-one.differences}`;
+    const shared = withRoundingShare(figures, share);
+    const computed = amountsOf({ figures: shared, prices, offLedgerMicroCoins }, bill, isPlain);
     return Object.keys(stated).filter((name) => !isDeepStrictEqual(stated[name], computed[name]));
   });
   // The ledger may have later payments than the bill, and a payment that was waiting has a later time by now.
@@ -73,16 +80,51 @@ async function check(session: StreetSession, path: string): Promise<void> {
   if (!addsUp(bill)) differing.push("sums");
   if (differing.length > 0)
     throw new TreasuryError("BILL_DIFFERS", { why: `these differ from the ledger: ${differing.join(", ")}` });
-  const offLedger = owedCents(-BigInt(bill.offLedgerMicroCoins ?? 0), bill.style);
-  printLines(session, [
+  printLines(session, verdictLines(street, bill, differences));
+}
+
+/** @param differences what the final settlement has added to the balance in the bill's period */
+function verdictLines(street: StreetAccounts, bill: Bill, differences: bigint): readonly string[] {
+  const household = householdOf(street, bill.account);
+  const { finalSettlement } = bill;
+  const offLedger = owedCents(-BigInt(bill.offLedgerMicroCoins ?? 0) - differences, bill.style);
+  const earlier = finalSettlement?.hasDifferences ? "the final settlement of earlier periods, " : "";
+  return [
     `the bill for account ${household.account} (${household.name}) matches the ledger`,
     `total ${centsText(street.settings, bill.figures.totalCents)}, balance at the end of the period ${centsText(street.settings, bill.figures.dueCents)}`,
+    finalSettlement === undefined || finalSettlement.sinceMs >= bill.figures.toMs
+      ? "the bill does not include the final settlement, so its late energy has the ledger's prices"
+      : `the final settlement (revision ${finalSettlement.revision}) changed the total by ${centsText(street.settings, owedCents(differences, bill.style))}`,
     ...(offLedger === 0
       ? []
       : [
-          `of this balance, ${centsText(street.settings, offLedger)} comes from fees, adjustments or a change of currency, which the ledger does not determine`,
+          `of this balance, ${centsText(street.settings, offLedger)} comes from ${earlier}fees, adjustments or a change of currency, which the ledger does not determine`,
         ]),
-  ]);
+  ];
+}
+
+/** Refuses to judge a bill whose final settlement this gateway cannot repeat. */
+function assertCheckable(street: StreetAccounts, { finalSettlement }: Bill, sums: readonly PartSums[]): void {
+  const { revision = FINAL_SETTLEMENT_REVISION } = finalSettlement ?? {};
+  if (revision !== FINAL_SETTLEMENT_REVISION)
+    throw new TreasuryError("BILL_NOT_CHECKED", {
+      why: `not checked: the bill uses revision ${revision} of the final settlement, and this release has revision ${FINAL_SETTLEMENT_REVISION}`,
+    });
+
+  const [span] = sums.flatMap(({ unchecked }) => unchecked);
+  if (span !== undefined && !finalSettlement?.isIncomplete)
+    throw new TreasuryError("BILL_NOT_CHECKED", {
+      why: `not checked: the bill settles late energy from ${localText(street, span.from)}, and this gateway lacks the blocks of that time`,
+    });
+}
+
+/** Returns true if a bill has nothing but the ledger's figures and the differences of its own period. */
+function hasOnlyOwnPeriod({ figures, offLedgerMicroCoins = "0" }: Bill, differences: bigint): boolean {
+  return (
+    BigInt(offLedgerMicroCoins) === -differences &&
+    figures.lines.every(isLedgerLine) &&
+    figures.payments.every(({ atMs }) => atMs >= figures.fromMs)
+  );
 }
 
 function addsUp({ figures, style }: Bill): boolean {
@@ -102,14 +144,9 @@ function addsUp({ figures, style }: Bill): boolean {
 function amountsOf(
   { figures, prices, offLedgerMicroCoins = "0" }: Pick<Bill, "figures" | "prices" | "offLedgerMicroCoins">,
   checked: Bill,
-  hasOffLedgerPostings: boolean,
+  isPlain: boolean,
 ): Readonly<Record<string, unknown>> {
   const lines = figures.lines.filter(isLedgerLine);
-  const isPlain =
-    checked.offLedgerMicroCoins === undefined &&
-    checked.figures.lines.every(isLedgerLine) &&
-    checked.figures.payments.every(({ atMs }) => atMs >= figures.fromMs) &&
-    !hasOffLedgerPostings;
   const payments = figures.payments.filter((one) => one.atMs >= figures.fromMs && !isOffLedger(one));
   return {
     lines: lineSums({ lines }),
@@ -129,7 +166,7 @@ function amountsOf(
 function billIn(saved: Uint8Array, { genesis }: StreetAccounts): Bill | null {
   try {
     const bill: Bill = JSON.parse(new TextDecoder().decode(saved));
-    const { figures, style, account, paymentsSince = [], offLedgerMicroCoins = "0" } = bill;
+    const { figures, style, account, finalSettlement, paymentsSince = [], offLedgerMicroCoins = "0" } = bill;
     const amounts = [
       figures.dueMicroCoins,
       offLedgerMicroCoins,
@@ -144,6 +181,8 @@ function billIn(saved: Uint8Array, { genesis }: StreetAccounts): Bill | null {
       [...figures.lines, ...figures.payments, ...paymentsSince].every(({ cents }) =>
         Number.isInteger(cents),
       ) &&
+      (finalSettlement === undefined ||
+        (Number.isInteger(finalSettlement.revision) && isBoundary(finalSettlement.sinceMs))) &&
       Number.isInteger(style.digits) &&
       style.digits >= 0 &&
       style.digits <= MAX_DIGITS;

@@ -21,6 +21,13 @@ export function readReceivedList(dataDirectory: string, self: string): ReceivedL
   return received?.member === self ? received : null;
 }
 
+/** Returns the key with which the stored list was fetched, or null if there is no list. */
+export function receivingMember(dataDirectory: string): string | null {
+  return (
+    readForm(RECEIVED_LIST, read(dataDirectory, OWN_BILLS_DIRECTORY, RECEIVED_LIST_FILE))?.member ?? null
+  );
+}
+
 /** Returns the text of one of this household's bills. The caller validates it. */
 export function readOwnBillText(dataDirectory: string, hash: Hash): string | null {
   const stored = read(dataDirectory, OWN_BILLS_DIRECTORY, hash);

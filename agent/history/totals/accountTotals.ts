@@ -5,8 +5,11 @@
  *
  * @source docs/contributing/daily-totals.md, "Files"
  */
+
 import type { Block } from "../../core/ledger/blocks/block.ts";
+import type { FinalBlock } from "../../core/ledger/reports/difference.ts";
 import { addToDues, type Dues, dueOf, openDues } from "../../core/ledger/reports/dues.ts";
+import { type FinalEntry, finalEntriesOf } from "../../core/ledger/reports/finalDues.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { streetBalanceWh } from "../../core/ledger/reports/streetBalance.ts";
 import { type StreetHistory, withBlock } from "../../core/ledger/reports/streetHistory.ts";
@@ -27,7 +30,18 @@ export type AccountTotals = {
   readonly runs: readonly AccountRun[];
   /** The street's balance in each of the file's intervals, or null where too few members were measured. */
   readonly balancesWh: readonly (number | null)[];
+  /** The entries of the final settlement, which the runs do not include. Absent if there are none. */
+  readonly final?: readonly StoredEntry[];
 };
+
+/** The last element is the micro-coins of a difference, or the interval that a posting names. */
+type StoredEntry = readonly [
+  kind: FinalEntry["kind"],
+  height: number,
+  interval: number,
+  AccountId,
+  StoredAmount,
+];
 
 export type AccountRun = BlockExtent & {
   /**
@@ -47,6 +61,7 @@ export class AccountTotalsBuilder {
   readonly #intervalMs: number;
   readonly #runs: OpenRun[] = [];
   readonly #balancesWh: (number | null)[] = [];
+  readonly #final: StoredEntry[] = [];
   #whole: OpenRun | null = null;
   #hasRosterChange = false;
   /** The last run, while further blocks may join it. */
@@ -62,7 +77,8 @@ export class AccountTotalsBuilder {
     this.#intervalMs = intervalMs;
   }
 
-  add(block: Block): void {
+  add(block: FinalBlock): void {
+    this.#final.push(...finalEntriesOf(block).map(storedEntry));
     this.#whole = extended(this.#whole, block);
     this.#balancesWh.push(...block.body.intervals.map(streetBalanceWh));
     const isRosterChange =
@@ -91,7 +107,12 @@ export class AccountTotalsBuilder {
         storedAmount(booked),
       ]),
     }));
-    return { accounts, runs, balancesWh: this.#balancesWh };
+    return {
+      accounts,
+      runs,
+      balancesWh: this.#balancesWh,
+      ...(this.#final.length > 0 && { final: this.#final }),
+    };
   }
 }
 
@@ -121,6 +142,31 @@ export function changesOf({ accounts }: AccountTotals, { changes }: AccountRun) 
     const account = accounts[Number(changes[3 * at])] as AccountId;
     return [account, BigInt(changes[3 * at + 1] ?? 0), BigInt(changes[3 * at + 2] ?? 0)] as const;
   });
+}
+
+/** Returns the entries of the final settlement in some of a file's blocks. */
+export function finalEntriesIn(
+  { final = [] }: AccountTotals,
+  { first, last }: Pick<BlockExtent, "first" | "last">,
+): readonly FinalEntry[] {
+  return final
+    .filter(([, height]) => first <= height && height <= last)
+    .map(([kind, height, interval, account, value]) =>
+      kind === "difference"
+        ? { kind, height, interval, account, amount: BigInt(value) }
+        : { kind, height, interval, account, before: Number(value) },
+    );
+}
+
+function storedEntry(entry: FinalEntry): StoredEntry {
+  const { kind, height, interval, account } = entry;
+  return [
+    kind,
+    height,
+    interval,
+    account,
+    entry.kind === "difference" ? storedAmount(entry.amount) : entry.before,
+  ];
 }
 
 function extended(run: OpenRun | null, block: Block): OpenRun {

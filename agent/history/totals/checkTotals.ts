@@ -3,8 +3,10 @@
  *
  * @source docs/contributing/daily-totals.md, "Checking"
  */
+
 import { join } from "node:path";
-import { type AccountTotals, AccountTotalsBuilder, changesOf } from "./accountTotals.ts";
+import { isDeepStrictEqual } from "node:util";
+import { type AccountTotals, AccountTotalsBuilder, changesOf, finalEntriesIn } from "./accountTotals.ts";
 import { type HouseholdTotals, HouseholdTotalsBuilder } from "./householdTotals.ts";
 import { type OpenedTotals, openTotals, type TotalsSource } from "./openTotals.ts";
 import { type ListedRecord, listedRecords, type RecordTotals } from "./recordTotals.ts";
@@ -107,6 +109,9 @@ function isSame(
   const { balancesWh } = expected.accounts;
   const prunedIntervals = file.to - file.from - balancesWh.length;
   if (JSON.stringify(content.balancesWh.slice(prunedIntervals)) !== JSON.stringify(balancesWh)) return false;
+  const held = { first: lowest, last: file.last };
+  if (!isDeepStrictEqual(finalEntriesIn(content, held), finalEntriesIn(expected.accounts, held)))
+    return false;
   const textsOf = (totals: AccountTotals) =>
     totals.runs
       .filter(({ first }) => first >= lowest)

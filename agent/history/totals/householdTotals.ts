@@ -5,9 +5,10 @@
  *
  * @source docs/contributing/daily-totals.md, "Files"
  */
+import { isDeepStrictEqual } from "node:util";
 import type { PeriodSums } from "../../api/household/accounts.ts";
 import { addTo } from "../../core/integers.ts";
-import type { Block } from "../../core/ledger/blocks/block.ts";
+import { type FinalBlock, finalLines } from "../../core/ledger/reports/difference.ts";
 import {
   addNeighbourSum,
   addToNeighbours,
@@ -15,7 +16,6 @@ import {
   oldestFirst,
 } from "../../core/ledger/reports/neighbourSums.ts";
 import { type Period, statementOf } from "../../core/ledger/reports/statement.ts";
-import { statementLines } from "../../core/ledger/reports/statementLine.ts";
 import {
   addLine,
   OFF_LEDGER_NAMES,
@@ -42,6 +42,8 @@ export type HouseholdTotals = {
   readonly rows: readonly Row[];
   /** Each neighbour's sums over all of the file's blocks, ordered by the account's newest line. */
   readonly neighbours: readonly Neighbour[];
+  /** The same without the final settlement, if that changes the day. A day that was billed without it keeps these. */
+  readonly ledgerOnly?: HouseholdTotals;
 };
 
 type Neighbour = readonly [
@@ -64,6 +66,8 @@ type Row = readonly [
   isContinued?: 0 | 1,
   /** Index in `OFF_LEDGER_NAMES` and micro-coins, alternating. Only a street with a currency has them. */
   offLedger?: readonly StoredAmount[],
+  /** The part of the micro-coins that comes from the final settlement. */
+  differences?: StoredAmount,
 ];
 
 type IntervalRange = { readonly from: number; readonly to: number };
@@ -72,6 +76,7 @@ type IntervalRange = { readonly from: number; readonly to: number };
 export class HouseholdSums {
   intervals = 0;
   missing = 0;
+  differences = 0n;
   readonly energyWh = new Map<string, number>();
   readonly coins = new Map<string, bigint>();
   readonly offLedger = new Map<OffLedgerName, bigint>();
@@ -80,12 +85,16 @@ export class HouseholdSums {
    * Adds what a block, or the household's part of it, settles within the period. Returns the names of all
    * energy fields.
    */
-  addBlock(block: Block, keys: ReadonlySet<MemberId>, range: IntervalRange): readonly string[] {
+  addBlock(block: FinalBlock, keys: ReadonlySet<MemberId>, range: IntervalRange): readonly string[] {
     const intervals = block.body.intervals.filter(
       ({ interval }) => range.from <= interval && interval < range.to,
     );
-    const lines = statementLines(block, keys);
-    const statement = statementOf({ period: range as Period, found: microCoins(0n), lines, intervals, keys });
+    const lines = finalLines(block, keys);
+    const placed = (block.final?.positions ?? []).filter(
+      ({ booked }) => range.from <= booked && booked < range.to,
+    );
+    const period = range as Period;
+    const statement = statementOf({ period, found: microCoins(0n), lines, intervals, placed, keys });
     this.intervals += intervals.length;
     this.missing += statement.missingIntervals;
     for (const [name, wh] of Object.entries(statement.energy))
@@ -94,6 +103,7 @@ export class HouseholdSums {
     for (const { line } of statement.lines) addLine(sums, line);
     for (const [kind, amount] of sums.money) addTo(this.coins, kind, amount);
     for (const [name, amount] of sums.offLedger) addTo(this.offLedger, name, amount);
+    this.differences += sums.differences;
     return Object.keys(statement.energy);
   }
 
@@ -128,6 +138,7 @@ export class HouseholdSums {
       energyWh: Object.fromEntries(this.energyWh),
       coins: amountTexts(this.coins),
       ...(this.offLedger.size > 0 && { offLedger: amountTexts(this.offLedger) }),
+      ...(this.differences !== 0n && { differences: `${this.differences}` }),
     };
   }
 
@@ -137,6 +148,7 @@ export class HouseholdSums {
       ...sumsWithEnergy(energy),
       money: this.coins as Map<SumKind, bigint>,
       offLedger: this.offLedger,
+      differences: this.differences,
       missingIntervals: this.missing,
     };
   }
@@ -147,6 +159,7 @@ export class HouseholdSums {
     const offLedger = row[5] ?? [];
     this.intervals += row[0];
     this.missing += row[1];
+    if (row[6] !== undefined) this.differences += BigInt(row[6]);
     for (let at = 0; at < energyWh.length; at += 2)
       this.#addEnergy(energyNames[energyWh[at] ?? 0] ?? "", energyWh[at + 1] ?? 0);
     for (let at = 0; at < coins.length; at += 2)
@@ -174,8 +187,45 @@ export function addNeighboursOf({ neighbours }: HouseholdTotals, last: number, s
   }
 }
 
+/**
+ * Returns the totals that count for a file's day, or null if the final settlement begins within it.
+ *
+ * @param since returns the first interval whose differences count
+ */
+export async function countedTotals(
+  totals: HouseholdTotals | null,
+  file: IntervalRange,
+  since: () => Promise<number>,
+): Promise<HouseholdTotals | null> {
+  if (totals?.ledgerOnly === undefined) return totals;
+  const first = await since();
+  if (first <= file.from) return totals;
+  return first >= file.to ? totals.ledgerOnly : null;
+}
+
 /** Collects consecutive blocks for one file. */
 export class HouseholdTotalsBuilder {
+  readonly #final: RowsBuilder;
+  readonly #ledgerOnly: RowsBuilder;
+
+  constructor(keys: ReadonlySet<MemberId>, intervalMs: number) {
+    this.#final = new RowsBuilder(keys, intervalMs);
+    this.#ledgerOnly = new RowsBuilder(keys, intervalMs);
+  }
+
+  add(block: FinalBlock): void {
+    this.#final.add(block);
+    this.#ledgerOnly.add({ header: block.header, body: block.body });
+  }
+
+  totals(): HouseholdTotals {
+    const totals = this.#final.totals();
+    const ledgerOnly = this.#ledgerOnly.totals();
+    return isDeepStrictEqual(totals, ledgerOnly) ? totals : { ...totals, ledgerOnly };
+  }
+}
+
+class RowsBuilder {
   readonly #keys: ReadonlySet<MemberId>;
   readonly #intervalMs: number;
   readonly #rows: { readonly sums: HouseholdSums; readonly isContinued: boolean }[] = [];
@@ -189,8 +239,8 @@ export class HouseholdTotalsBuilder {
     this.#intervalMs = intervalMs;
   }
 
-  add(block: Block): void {
-    addToNeighbours(this.#neighbours, statementLines(block, this.#keys));
+  add(block: FinalBlock): void {
+    addToNeighbours(this.#neighbours, finalLines(block, this.#keys));
     const blockEnd = block.header.to + 1;
     for (let from: number = block.header.from; from < blockEnd; ) {
       const end = nextBoundary(from, this.#intervalMs, QUARTER_HOUR_MS);
@@ -218,6 +268,8 @@ export class HouseholdTotalsBuilder {
         OFF_LEDGER_NAMES.indexOf(name),
         storedAmount(amount),
       ]);
+      if (sums.differences !== 0n)
+        return [...row, isContinued ? 1 : 0, offLedger, storedAmount(sums.differences)];
       if (offLedger.length > 0) return [...row, isContinued ? 1 : 0, offLedger];
       return isContinued ? [...row, 1] : row;
     });
@@ -252,6 +304,7 @@ function joined(rows: readonly Row[]): Row {
     rows.flatMap((row) => row[3]),
     0,
     rows.flatMap((row) => row[5] ?? []),
+    storedAmount(rows.reduce((sum, row) => sum + BigInt(row[6] ?? 0), 0n)),
   ];
 }
 

@@ -18,7 +18,7 @@ import { readSmallFile } from "../../files/smallFile.ts";
 import { TotalsError } from "./totalsError.ts";
 
 /** Raise it when the content changes, or when the same blocks add up differently. Files of other formats are rebuilt. */
-const FORMAT = 3;
+const FORMAT = 4;
 /** 64 bits of a hash guard against accidents. Anyone who can write here could also compute the checksum. */
 const SHORT_HASH_DIGITS = 16;
 const CHECKSUM_BYTES = 32;

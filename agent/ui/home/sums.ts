@@ -138,6 +138,7 @@ export function mergeSums(periods: readonly PeriodSums[]): PeriodSums {
     coins: amounts("coins"),
     offLedger: amounts("offLedger"),
     ...(posted !== 0n && { posted: `${posted}` }),
+    ...(periods.some(({ isProvisional }) => isProvisional) && { isProvisional: true }),
   };
 }
 

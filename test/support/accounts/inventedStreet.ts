@@ -2,6 +2,7 @@
  * A street of three homes whose blocks, accounts and agent are invented. Nothing is settled or signed by a gateway, so
  * a test chooses every amount. An interval is a day, and the ledger begins on 1 January 2027.
  */
+
 import { createHash } from "node:crypto";
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -9,9 +10,10 @@ import { stageBatch } from "../../../agent/app/accounts/sepa/batchFiles.ts";
 import { parseBillSettings } from "../../../agent/config/policy/billSettings.ts";
 import { openAccountsStore } from "../../../agent/config/stored/accountsStore.ts";
 import { readIssuedBills } from "../../../agent/config/stored/issuedBillsFiles.ts";
-import { decode } from "../../../agent/core/codec.ts";
+import { decode, encode } from "../../../agent/core/codec.ts";
 import { hashOf, ZERO_HASH } from "../../../agent/core/hash.ts";
 import { encodeBlock } from "../../../agent/core/ledger/blocks/block.ts";
+import { cborDifferences } from "../../../agent/core/ledger/reports/differenceCodec.ts";
 import { genesisState, ledgerContext } from "../../../agent/core/ledger/state/context.ts";
 import { GRID_ADMIN, signedTransaction } from "../../../agent/core/ledger/state/transaction.ts";
 import { CONTRACTS } from "../../../agent/core/membership/contracts.ts";
@@ -98,14 +100,20 @@ export function headerOf(height, from, to) {
   return { rules: 6, epoch: 0, height, from, to, dso: OAK, term: 0, mandate: "continued", ...hashes };
 }
 
-function settled(interval, { trades = [], residuals = [], late: _, posted: __, supplier, ...more }) {
+function settled(
+  interval,
+  { trades = [], residuals = [], late: _, posted: __, final: ___, supplier, ...more },
+) {
   const signal = { excess: 0n, deficit: 0n, unmet: 0n, unsold: 0n };
   const outcome = { interval, missing: [], orders: [], signal, stop: "balanced", trades, residuals };
   const settlement = { policyVersion: 1, price: null, ineligible: [], trades, residuals, supplier };
   return { interval, readings: [], compliance: [], outcome, settlement, ...more };
 }
 
-/** A block is one day or a list of days. Each day lists its `trades`, `residuals`, `late` and `posted` entries. */
+/**
+ * A block is one day or a list of days. Each day lists its `trades`, `residuals`, `late` and `posted` entries. With
+ * `late`, `final` is the stored result of the final settlement.
+ */
 function ledgerOf({ blocks = [], pruned = 0, sharing = { 1: "joint" }, version = 6, head = {} }) {
   const policies = Object.entries(sharing).map(([from, answer], at) => {
     const community = { community: { isRegistered: answer === "registered" } };
@@ -142,7 +150,19 @@ function ledgerOf({ blocks = [], pruned = 0, sharing = { 1: "joint" }, version =
     heightsRead.push(at);
     return at < pruned ? null : (stored[at - 1] ?? null);
   };
-  const source = { block, heightsRead, head: async () => ({ height: blocks.length, base: pruned }) };
+  const finalAt = (at) => ({
+    differences: [],
+    positions: [],
+    unchecked: [],
+    ...[blocks[at - 1]].flat()[0].final,
+  });
+  const differences = { read: (name) => encode(cborDifferences(finalAt(Number.parseInt(name, 10)))) };
+  const source = {
+    block,
+    differences,
+    heightsRead,
+    head: async () => ({ height: blocks.length, base: pruned }),
+  };
   return { source, context: CONTEXT, base: states[pruned], head: { ...states.at(-1), ...head } };
 }
 

@@ -37,7 +37,8 @@ type Opening = Pick<Bill, "converted"> & { readonly amount: bigint; readonly cen
 /** @throws BillingError `BILL_CURRENCY` if the previous balance is in another currency, and there is no exchange rate */
 export function chainBill(draft: Bill, chaining: Chaining): Bill {
   const { figures, style } = draft;
-  const { hasOpeningBalance: _, ...following } = draft;
+  const { offLedgerMicroCoins: _, ...first } = draft;
+  const { hasOpeningBalance: __, ...following } = first;
   const { before, movements, settings, round } = chaining;
   const within = movements.filter(({ atMs }) => atMs >= figures.fromMs && atMs < figures.toMs);
   const late = before?.movements ?? [];
@@ -69,7 +70,7 @@ export function chainBill(draft: Bill, chaining: Chaining): Bill {
   };
 
   return {
-    ...(before === null ? draft : following),
+    ...(before === null ? first : following),
     figures:
       figures.balanceRoundingCents === undefined
         ? chained
@@ -77,9 +78,21 @@ export function chainBill(draft: Bill, chaining: Chaining): Bill {
     paymentsSince: rows(movements.filter((one) => one.atMs >= figures.toMs && !isOffLedger(one))),
     ...(before && { follows: before.bill.number ?? 0 }),
     ...stated,
+    ...settlementAfter(before?.bill, draft),
     ...(draft.ledger &&
       due !== ledgerClosing(draft) && { offLedgerMicroCoins: `${due - ledgerClosing(draft)}` }),
   };
+}
+
+/** The newest bill must show whether a posting includes differences, even if its own period has none. */
+function settlementAfter(
+  previous: Bill | undefined,
+  { finalSettlement, followsCommunity }: Bill,
+): Pick<Bill, "finalSettlement"> {
+  const mayHaveEarlier = previous?.finalSettlement?.hasDifferences || followsCommunity;
+  return finalSettlement && mayHaveEarlier
+    ? { finalSettlement: { ...finalSettlement, hasDifferences: true } }
+    : {};
 }
 
 /** A changed opening balance is no charge and has no tax, so a bill lists it among the payments, on its last day. */
@@ -95,10 +108,10 @@ function openingTransfers(draft: Bill, chaining: Chaining): readonly Movement[] 
 
 /** A first bill opens with the ledger's balance. After a time as a community, only the payments in it count. */
 function firstOpening(draft: Bill, within: readonly Movement[], { movements, round }: Chaining): Opening {
-  const { lines, fromMs, openingCents } = draft.figures;
+  const { lines, fromMs, openingCents, dueMicroCoins } = draft.figures;
   const sum = (listed: readonly Movement[]) => totalOf(listed, ({ amount }) => amount);
   if (!draft.followsCommunity)
-    return { amount: ledgerClosing(draft) - amountOf(lines) - sum(within), cents: openingCents };
+    return { amount: BigInt(dueMicroCoins) - amountOf(lines) - sum(within), cents: openingCents };
   const amount = sum(movements.filter((one) => one.atMs < fromMs && !isOffLedger(one)));
   return { amount, cents: round(amount, draft.style) };
 }

@@ -10,7 +10,7 @@ import { type BillMessages, billMessages } from "./billMessages.ts";
 import { communityMessages, operatorMarks } from "./communityMessages.ts";
 import { centsOf } from "./figures.ts";
 import { isLedgerLine } from "./lineOrigin.ts";
-import { streetMessages } from "./streetMessages.ts";
+import { settlementMarks, settlementRemarks, streetMessages } from "./streetMessages.ts";
 
 /**
  * Returns the document of a bill. It depends on nothing but the bill, so an issued bill always reads the same.
@@ -47,6 +47,7 @@ export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocum
     billedWh: figures.lines.filter(isLedgerLine).reduce((sum, { wh }) => sum + wh, 0),
     comparison: comparisonOf(bill),
     savedCents: bill.cancels === undefined ? bill.savedCents : undefined,
+    remarks: settlementRemarks(w, bill),
     months: figures.lines[0]?.kind === "energy" ? [] : figures.months,
     roundingCents: figures.totalCents - centsIn(lines),
     balanceRoundingCents: figures.balanceRoundingCents ?? 0,
@@ -95,6 +96,7 @@ function marksOf(
           [`${labels.block} ${ledger.height}`, ledger.blockHash],
         ] as const)
       : []),
+    ...settlementMarks(bill),
     ...(operator ? operatorMarks(operator, style) : []),
     ...(bill.number === null ? [] : [[labels.bill, billHash(bill)] as const]),
   ];

@@ -54,7 +54,7 @@ export function ledgerClosing({ figures, offLedgerMicroCoins = "0" }: Bill): big
 /**
  * Compares the earlier bills with their inputs, and the previous balance with the ledger.
  *
- * @param draft the bill as the ledger gives it
+ * @param draft the bill as the ledger and the final settlement give it
  * @param all the account's movements
  */
 export async function lateChanges(
@@ -69,7 +69,7 @@ export async function lateChanges(
   const since = all.filter(
     (one) => one.atMs < toMs && one.atMs >= (isOffLedger(one) ? previous.figures.toMs : fromMs),
   );
-  let rest = ledgerClosing(draft) - amountOf(own) - sum(since) - ledgerClosing(previous);
+  let rest = BigInt(draft.figures.dueMicroCoins) - amountOf(own) - sum(since) - ledgerClosing(previous);
 
   // Another tax rate or fee leaves the ledger's balance as it is, and a community has no ledger.
   const isExplained = () => rest === 0n && draft.ledger !== undefined;

@@ -35,7 +35,11 @@ export async function lateCreditsOf(
   bills: readonly Bill[],
 ): Promise<readonly LateCredit[]> {
   const { settings, intervalMs } = accounting;
-  const withLate = bills.filter(({ figures }) => figures.lines.some(({ kind }) => kind === "late"));
+
+  // The final settlement has already replaced the ledger's prices.
+  const withLate = bills
+    .filter(({ figures, finalSettlement }) => !finalSettlement || figures.toMs <= finalSettlement.sinceMs)
+    .filter(({ figures }) => figures.lines.some(({ kind }) => kind === "late"));
   const credited = new Set(
     (await readAdjustments(accounting.dataDirectory)).flatMap(({ outages = [] }) => outages),
   );

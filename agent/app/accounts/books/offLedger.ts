@@ -1,5 +1,5 @@
 /**
- * Finds what bills have charged beyond the ledger: fees, adjustments and the conversion of a currency. Posting it
+ * Finds what bills have charged beyond the ledger: fees, adjustments, differences and the conversion of a currency. Posting it
  * keeps the balances on the ledger, which the credit limits use, equal to those of the bills.
  *
  * @source docs/reference/accounts.md, "The ledger's balances"
@@ -13,7 +13,12 @@ import { dayOf, type Movement, type Valuation } from "./movement.ts";
 import { isOffLedger } from "./reservedTexts.ts";
 
 /** The micro-coins that the ledger has yet to charge to an account. */
-export type Unposted = { readonly account: string; readonly amount: bigint };
+export type Unposted = {
+  readonly account: string;
+  readonly amount: bigint;
+  /** Set if the bills have differences of the final settlement. It is the end of the newest one's period. */
+  readonly untilMs?: number;
+};
 
 /** Returns what is not posted for the account of a newest bill, or nothing if the ledger is in line with it. */
 export function unpostedAfter(
@@ -27,7 +32,9 @@ export function unpostedAfter(
     BigInt(offLedgerMicroCoins) +
     conversionSince(bill, movements, settings) -
     totalOf(since.filter(isOffLedger), (one) => one.amount);
-  return amount === 0n ? [] : [{ account, amount }];
+  return amount === 0n
+    ? []
+    : [{ account, amount, ...(bill.finalSettlement?.hasDifferences && { untilMs: figures.toMs }) }];
 }
 
 /** The ledger has a payment in a former currency at its face value. Returns what those since a bill add to the debt. */

@@ -26,8 +26,8 @@ export type BillContent = {
   readonly address: readonly string[];
   readonly facts: readonly Fact[];
   readonly due: BillTable;
-  /** Says what sharing has saved. Empty if the bill states no saving. */
-  readonly saving: string;
+  /** Says what sharing has saved and what the final settlement has changed. It may be empty. */
+  readonly remarks: string;
   /** What the recipient is to do. Null on an internal statement. */
   readonly payment: PaymentAdvice | null;
   readonly tables: readonly TitledTable[];
@@ -79,7 +79,9 @@ function newContentOf(bill: BillDocument): BillContent {
       [w.dueDate, isDue && bill.terms && w.calendar(bill.terms.dueDate, { dateStyle: "medium" })],
     ]),
     due: dueRows(bill, w),
-    saving: bill.savedCents ? w.saved(w.money(bill.savedCents)) : "",
+    remarks: [...(bill.savedCents ? [w.saved(w.money(bill.savedCents))] : []), ...(bill.remarks ?? [])].join(
+      " ",
+    ),
     payment: bill.isInternal || bill.isPaymentWithheld ? null : adviceOf(bill, w),
     tables: tablesOf(bill, w),
     months: bill.months.length > 1 ? bill.months : [],

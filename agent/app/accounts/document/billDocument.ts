@@ -51,6 +51,8 @@ export type BillDocument = BillSpan & {
   readonly comparison: { readonly wh: number; readonly lastYearWh: number } | null;
   /** What sharing saved against the supplier's prices. A bill that did not record it never states it. */
   readonly savedCents?: number | undefined;
+  /** Sentences about the final settlement, in the bill's language. */
+  readonly remarks?: readonly string[];
   readonly months: Figures["months"];
   readonly lines: readonly BillLine[];
   /** The difference between the total and the sum of the lines. */

@@ -63,7 +63,7 @@ function articleOf(bill: BillDocument, content: BillContent): MarkupElement {
       "section",
       { class: "box" },
       billTable(content.due),
-      content.saving !== "" && h("p", {}, content.saving),
+      content.remarks !== "" && h("p", {}, content.remarks),
       payment && adviceOf(bill, payment, w.scan),
     ),
     content.tables.map(({ title, table }) => titledSection(title, billTable(table))),

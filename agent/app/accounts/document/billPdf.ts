@@ -160,7 +160,7 @@ function fitted(
 }
 
 /** Draws the tinted box with the amount due and the way to pay it. */
-function drawSummary(pdf: PdfWriter, { due, saving, payment, w }: BillContent): void {
+function drawSummary(pdf: PdfWriter, { due, remarks, payment, w }: BillContent): void {
   const inner = { x: FULL.x + INSET, width: FULL.width - 2 * INSET };
   const rule: Block = { height: 1, draw: (y) => pdf.fill({ ...inner, y, height: 0.35 }, COLOURS.ink) };
   const rows = due.rows.flatMap((row) =>
@@ -168,11 +168,11 @@ function drawSummary(pdf: PdfWriter, { due, saving, payment, w }: BillContent): 
       ? [1, rule, rowBlock(pdf, row, "due", inner, { size: 15, isBold: true })]
       : [rowBlock(pdf, row, "due", inner, BODY)],
   );
-  const saved = saving === "" ? [] : [1.5, textBlock(pdf, saving, inner, BODY)];
+  const remarked = remarks === "" ? [] : [1.5, textBlock(pdf, remarks, inner, BODY)];
   const box = stack([
     3,
     ...rows,
-    ...saved,
+    ...remarked,
     ...(payment ? [1.5, adviceBlock(pdf, payment, inner, w.scan)] : []),
     3.5,
   ]);

@@ -4,6 +4,7 @@ import type { Bill } from "../../../api/printed/bills.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { readDisplayNames } from "../../../config/stored/displayNameFiles.ts";
+import type { LateSpan } from "../../../core/ledger/reports/difference.ts";
 import { shownName } from "../../../core/membership/displayName.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import type { SharingPeriod } from "../../prices/sharingPeriods.ts";
@@ -11,18 +12,24 @@ import { centsOf } from "../bills/figures.ts";
 import { taxDetailsOf } from "../bills/taxDetails.ts";
 import { paymentTermsOf } from "../document/paymentTerms.ts";
 import { paymentReference } from "../paymentReference.ts";
+import { settlementFields } from "./billedDifferences.ts";
 import { firstWith } from "./billedSharing.ts";
 import type { PartSums } from "./periodCharges.ts";
 import type { StreetAccounts } from "./streetAccounts.ts";
 import { streetFigures } from "./streetFigures.ts";
 import { billPaymentOf, type StreetPayment } from "./streetPayments.ts";
 
-/** Returns a function that builds an unnumbered bill with the settings of its period. */
+/**
+ * Returns a function that builds an unnumbered bill with the settings of its period.
+ *
+ * @param pending for the end of each period, the times whose differences are booked later
+ */
 export async function streetDrafter(
   street: StreetAccounts,
   nowMs: number,
   posted: readonly StreetPayment[],
   answers: readonly SharingPeriod[],
+  pending: ReadonlyMap<number, readonly LateSpan[]>,
 ): Promise<(sums: PartSums, settings: BillSettings) => Bill> {
   const { genesis, state, tenants } = street;
   const chainId = chainIdOf(genesis);
@@ -47,6 +54,7 @@ export async function streetDrafter(
       isStreet: true,
       ...(firstWith(answers, "unregistered", sums.part) && { isUnregistered: true }),
       ...(savedCents > 0 && { savedCents }),
+      ...settlementFields(street, sums, pending.get(sums.part.to) ?? []),
       account,
       letter: { issuer, name, address, notes, footer },
       style: { language, currency, digits, timeZone },

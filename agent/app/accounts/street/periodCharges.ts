@@ -1,7 +1,15 @@
 /** Adds up the statement lines of households by kind and price, in one pass over a period's blocks. */
 
-import type { Block } from "../../../core/ledger/blocks/block.ts";
+import type { Bill } from "../../../api/printed/bills.ts";
+import { addTo } from "../../../core/integers.ts";
 import { householdBalance } from "../../../core/ledger/reports/archive.ts";
+import {
+  type Difference,
+  type DifferenceCause,
+  differencePostings,
+  type FinalBlock,
+  type LateSpan,
+} from "../../../core/ledger/reports/difference.ts";
 import { addToDues, type Dues, openDues } from "../../../core/ledger/reports/dues.ts";
 import { savedBy } from "../../../core/ledger/reports/savings.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
@@ -11,28 +19,41 @@ import {
   type StatementLine,
   statementLines,
 } from "../../../core/ledger/reports/statementLine.ts";
+import { isNamedAccount } from "../../../core/market/accounts.ts";
 import { periodsBy } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
-import { readBlocks } from "../../ledger/reader/blocks.ts";
 import { lateEntryAt } from "../../statements/lateFacts.ts";
 import { BillingError } from "../billingError.ts";
 import { byDirection, SALE_KINDS, type Supply } from "../bills/figures.ts";
 import { localText } from "../site/siteAccounts.ts";
-import { soldPartOf } from "../site/tally.ts";
+import { type Sum, soldPartOf } from "../site/tally.ts";
+import { billedBlocks } from "./billedBlocks.ts";
 import type { Household } from "./households.ts";
 import { openingState, type StreetAccounts } from "./streetAccounts.ts";
 
-/** The time for which one household gets one bill. */
-export type BillPart = Period & { readonly household: Household };
+/** The time for which one household gets one bill. `kept` is the bill that was issued for it. */
+export type BillPart = Period & { readonly household: Household; readonly kept?: Bill | null };
 
 /** The energy at one price. Energy that the household delivered is negative, as is money that it paid. */
 export type Charge = Supply & { readonly price: bigint | null };
 
-/** What the ledger posted for a part. Balances are in micro-coins, and a debt is negative. */
+/** What the ledger and the final settlement booked for a part. Balances are in micro-coins, and a debt is negative. */
 export type PartSums = {
   readonly part: BillPart;
+  /** The ledger's balance, plus `openingDifferences`. */
   opening: bigint;
+  /** The ledger's balance, plus `openingDifferences` and `differences`. */
   closing: bigint;
+  /** The first interval whose differences count. It is infinite for a bill without the final settlement. */
+  readonly since: number;
+  /** The sum of the part's differences, and its shares by cause. */
+  differences: bigint;
+  readonly causes: Map<DifferenceCause, bigint>;
+  /** The differences before an account's first bill. */
+  openingDifferences: bigint;
+  estimatedWh: bigint;
+  /** The late energy of any member that this gateway cannot settle finally. */
+  readonly unchecked: LateSpan[];
   /** The saving against the supplier alone. */
   saved: bigint;
   /** By kind, direction and price, in the order of their first occurrence. Payments are not among them. */
@@ -57,8 +78,8 @@ const CHARGE_OF_LINE: Partial<Record<LineKind, Charge["kind"]>> = {
 };
 
 /**
- * Adds up the parts, which must lie within the period. It also returns the movements of all accounts, which
- * come from the blocks' postings and not from statement lines.
+ * Adds up the parts, which must lie within the period. It also returns the ledger's movements of all accounts, which
+ * come from the blocks' postings and not from statement lines, and the differences of the street's own accounts.
  *
  * @throws BillingError `BOOKS_GONE`, `BOOKS_UNREADABLE`
  */
@@ -66,8 +87,8 @@ export async function sumParts(
   street: StreetAccounts,
   period: Period,
   parts: readonly BillPart[],
-): Promise<{ readonly sums: readonly PartSums[]; readonly dues: Dues }> {
-  const { ledger, time, genesis } = street;
+): Promise<{ readonly sums: readonly PartSums[]; readonly dues: Dues; readonly streetDifferences: bigint }> {
+  const { ledger } = street;
   if (!isHeld(street, period.from))
     throw new BillingError("BOOKS_GONE", {
       why: msg`this gateway's blocks begin on ${localText(street, ledger.base.nextInterval)}`,
@@ -75,28 +96,22 @@ export async function sumParts(
     });
   const first = await openingState(ledger, period.from);
   const dues = openDues(period, first.money);
-  const sums = parts.map((part): PartSums => {
-    const balance = householdBalance(first, part.household.keys);
-    const months = periodsBy("month", time, part, genesis.intervalMs).map((month) => {
-      return { ...month, localWh: 0, supplierWh: 0, lateWh: 0 };
-    });
-    return {
-      part,
-      opening: balance,
-      closing: balance,
-      saved: 0n,
-      charges: new Map(),
-      months,
-      late: { consumed: 0n, generated: 0n },
-    };
-  });
-  for await (const { block } of readBlocks(ledger.source, first.height + 1, ledger.head.height)) {
+  const blocks = await billedBlocks(street);
+  const sums = parts.map((part) =>
+    emptySums(street, part, householdBalance(first, part.household.keys), blocks.sinceOf(part)),
+  );
+
+  let streetDifferences = 0n;
+  for await (const block of blocks.after(first, period.to)) {
     addToDues(dues, block);
-    for (const one of sums)
-      for (const line of statementLines(block, one.part.household.keys)) addLine(one, line, block);
-    if (block.header.to + 1 >= period.to) break;
+    for (const one of sums) addBlock(one, block);
+    const within = (block.final?.differences ?? []).filter(({ booked }) =>
+      isCounted(period, blocks.since, booked),
+    );
+    for (const { account, amount } of within.flatMap(differencePostings))
+      if (isNamedAccount(account)) streetDifferences += amount;
   }
-  return { sums, dues };
+  return { sums, dues, streetDifferences };
 }
 
 /** Returns true if this gateway has the blocks from an interval on. */
@@ -104,27 +119,87 @@ export function isHeld({ ledger: { base } }: StreetAccounts, from: number): bool
   return base.height === 0 || from >= base.nextInterval;
 }
 
-function addLine(sums: PartSums, line: StatementLine, block: Block): void {
-  const { booked, price, amount, fee, carbon, direct } = line;
-  if (booked >= sums.part.to) return;
-  sums.closing += changeOf(line);
-  if (booked < sums.part.from) sums.opening += changeOf(line);
-  const kind = CHARGE_OF_LINE[line.kind];
-  if (booked < sums.part.from || kind === undefined) return;
+function emptySums(
+  { time, genesis }: StreetAccounts,
+  part: BillPart,
+  balance: bigint,
+  since: number,
+): PartSums {
+  const months = periodsBy("month", time, part, genesis.intervalMs).map((month) => {
+    return { ...month, localWh: 0, supplierWh: 0, lateWh: 0 };
+  });
+  return {
+    part,
+    opening: balance,
+    closing: balance,
+    since,
+    differences: 0n,
+    causes: new Map(),
+    openingDifferences: 0n,
+    estimatedWh: 0n,
+    unchecked: [],
+    saved: 0n,
+    charges: new Map(),
+    months,
+    late: { consumed: 0n, generated: 0n },
+  };
+}
 
-  sums.saved += savedBy(line);
-  const charge: Charge = { kind, price, wh: line.received - line.given, amount };
-  const late = kind === "late" ? lateEntryAt(block, line.ref) : null;
+function isCounted({ from, to }: Period, since: number, booked: number): boolean {
+  return Math.max(from, since) <= booked && booked < to;
+}
+
+function addBlock(sums: PartSums, block: FinalBlock): void {
+  const { part, since } = sums;
+  const { keys } = part.household;
+  for (const line of statementLines(block, keys)) addLedgerLine(sums, line, block);
+
+  if (block.final === undefined) return;
+  if (isCounted(part, since, block.header.from)) sums.unchecked.push(...block.final.unchecked);
+  for (const difference of block.final.differences)
+    if (keys.has(difference.member) && isCounted(part, since, difference.booked))
+      addDifference(sums, difference);
+}
+
+function addLedgerLine(sums: PartSums, line: StatementLine, block: FinalBlock): void {
+  if (line.booked >= sums.part.to) return;
+  sums.closing += changeOf(line);
+  if (line.booked < sums.part.from) {
+    sums.opening += changeOf(line);
+    return;
+  }
+
+  const late = line.kind === "correction" ? lateEntryAt(block, line.ref) : null;
   const sold = late && soldPartOf(late.correction);
 
   // Protocol versions 1 and 2 record quarantined energy, but do not settle it.
   if (sold && late.correction.against !== "quarantined") {
     sums.late.generated -= sold.wh;
-    sums.late.consumed += charge.wh - sold.wh;
+    sums.late.consumed += line.received - line.given - sold.wh;
   }
+  addCharges(sums, line, sold);
+}
+
+function addDifference(sums: PartSums, difference: Difference): void {
+  const { kind, cause, received, given, soldWh = 0n, soldAmount = 0n } = difference;
+  const change = changeOf(difference);
+  sums.closing += change;
+  sums.differences += change;
+  addTo(sums.causes, cause, change);
+  if (cause === "estimate" && difference.direct === undefined) sums.estimatedWh += received + given;
+  addCharges(sums, difference, kind === "correction" ? { wh: -soldWh, amount: soldAmount } : null);
+}
+
+/** @param sold the part of late energy that the household delivered */
+function addCharges(sums: PartSums, line: StatementLine, sold: Sum | null): void {
+  const { booked, price, amount, fee, carbon, direct } = line;
+  const kind = CHARGE_OF_LINE[line.kind];
+  if (kind === undefined) return;
+  sums.saved += savedBy(line);
 
   // The household settles a line that has `direct` with its own supplier.
   if (direct !== undefined) return;
+  const charge: Charge = { kind, price, wh: line.received - line.given, amount };
   if (sold) for (const part of byDirection(charge, sold)) addCharge(sums, part);
   else addCharge(sums, SALE_KINDS.includes(kind) ? { ...charge, isSale: true } : charge);
   addCharge(sums, { kind: "fee", price: null, wh: 0n, amount: -fee });

@@ -28,10 +28,12 @@ import { roundingShareOf, withRoundingShare } from "../bills/runRounding.ts";
 import { byAccount } from "../books/accountRecords.ts";
 import { taxedAdjustments } from "../books/adjustmentTax.ts";
 import { localText } from "../site/siteAccounts.ts";
+import { addOpeningDifferences, pendingByEnd } from "./billedDifferences.ts";
 import { assertBillable, type SharingWarning, sharingWarnings } from "./billedSharing.ts";
 import { streetDrafter } from "./draftStreetBill.ts";
 import type { Household } from "./households.ts";
-import { lateEnergyWarnings } from "./lateAcrossAnswers.ts";
+import { unbilledWarnings, uncheckedWarnings } from "./lateEnergyWarnings.ts";
+
 import { allPayments } from "./paymentsArchive.ts";
 import { type BillPart, isHeld, type PartSums, sumParts } from "./periodCharges.ts";
 import { streetRedrafter } from "./redraftStreetBills.ts";
@@ -41,12 +43,13 @@ import { type StreetPeriod, streetRoundingShares } from "./streetRounding.ts";
 
 export type StreetDrafts = Drafts & {
   /**
-   * What the ledger credited to the street's own accounts in the period, which all bills together must match. It is
+   * What the ledger and the final settlement credited to the street's own accounts in the period, which all bills together must match. It is
    * null if the period's blocks are pruned.
    */
   readonly ledgerCents: number | null;
   /** Every household's sums for the whole period, or null if its blocks are pruned. */
   readonly periodSums: readonly PartSums[] | null;
+  readonly warnings: readonly string[];
 };
 
 /**
@@ -96,7 +99,7 @@ export async function planStreetBills(
   return {
     ...run,
     sharingWarnings: sharingWarnings(answers, run.bills),
-    lateWarnings: await lateEnergyWarnings(street, answers, run.bills),
+    lateWarnings: [...run.drafted.warnings, ...(await unbilledWarnings(street, answers, run.bills))],
   };
 }
 
@@ -176,13 +179,20 @@ async function drafts(
   ))
     sums.push(...(await sumParts(street, group[0], group)).sums);
 
+  await addOpeningDifferences(street, sums, [...issued.entries, ...parts]);
   const shares = new Map(inside && (await streetRoundingShares(street, issued, inside.whole)));
-  const draftOf = await streetDrafter(street, nowMs, posted, answers);
+  const draftOf = await streetDrafter(street, nowMs, posted, answers, await pendingByEnd(street, sums));
   const bankDetails = await readBankDetails(street.modules.dataDirectory);
   const { divided, redraft } = await streetRedrafter(street, [...parts, ...compared], bankDetails);
   const bills = parts.map((part) => {
     const own = sums.find((one) => one.part === wanted.find(({ of }) => of === part));
-    const draft = own && divided(part, ({ settings }) => draftOf(own, settings));
+    // Without the blocks that its differences came from, an issued bill cannot be computed again.
+    const isLacking =
+      part.kept !== null &&
+      own !== undefined &&
+      own.unchecked.length > 0 &&
+      !part.kept.finalSettlement?.isIncomplete;
+    const draft = own && !isLacking && divided(part, ({ settings }) => draftOf(own, settings));
     return draft ? withShare(draft, part.kept, isInside(part) ? shares : new Map()) : null;
   });
 
@@ -193,6 +203,7 @@ async function drafts(
     redraft,
     ledgerCents: inside?.whole.ledgerCents ?? null,
     periodSums: inside?.whole.sums ?? null,
+    warnings: uncheckedWarnings(street, sums),
   };
 }
 
@@ -207,13 +218,18 @@ async function sumPeriod(
   const others = street.households
     .filter((household) => !parts.some((part) => part.household === household && isWhole(part)))
     .map((household) => ({ ...period, household }));
-  const { sums, dues } = await sumParts(street, period, [...parts, ...others]);
+  const { sums, dues, streetDifferences } = await sumParts(street, period, [...parts, ...others]);
   const wholeSums = street.households.flatMap((household) =>
     sums.filter(({ part }) => part.household === household && isWhole(part)),
   );
   return {
     sums: sums.slice(0, parts.length),
-    whole: { ...period, sums: wholeSums, posted, ledgerCents: ledgerCentsOf(street, dues) },
+    whole: {
+      ...period,
+      sums: wholeSums,
+      posted,
+      ledgerCents: ledgerCentsOf(street, dues, streetDifferences),
+    },
   };
 }
 
@@ -228,7 +244,7 @@ function withShare(draft: Bill, kept: Bill | null, shares: Map<string, number>):
   return { ...draft, figures: cents === 0 ? named : withRoundingShare(named, cents) };
 }
 
-function ledgerCentsOf({ settings }: StreetAccounts, { accounts }: Dues): number {
+function ledgerCentsOf({ settings }: StreetAccounts, { accounts }: Dues, differences: bigint): number {
   const own = [...accounts].filter(([account]) => isNamedAccount(account));
-  return owedCents(-totalOf(own, ([, { energy }]) => energy), settings);
+  return owedCents(-totalOf(own, ([, { energy }]) => energy) - differences, settings);
 }

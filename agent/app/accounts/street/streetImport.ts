@@ -1,5 +1,6 @@
 /** Connects the import of payments to a street's accounts. */
 
+import { offLedgerTextBefore } from "../../../core/ledger/reports/offLedgerText.ts";
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import { REVERSAL_DAYS } from "../../../core/market/payment.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
@@ -79,13 +80,17 @@ export function paymentContents(
 }
 
 /** Returns the transaction that posts what a household's bills have charged outside the ledger. */
-export function offLedgerContent(street: StreetAccounts, { account, amount }: Unposted): TransactionContent {
+export function offLedgerContent(
+  street: StreetAccounts,
+  { account, amount, untilMs }: Unposted,
+): TransactionContent {
   const { member } = householdOf(street, account);
   return {
     kind: "payment",
     account: member,
     amount: microCoins(-amount),
-    reason: OFF_LEDGER_TEXT,
+    reason:
+      untilMs === undefined ? OFF_LEDGER_TEXT : offLedgerTextBefore(untilMs / street.genesis.intervalMs),
     booksBack: null,
   };
 }

@@ -3,6 +3,7 @@ import { AgentError } from "../../../core/errors.ts";
 
 export class TreasuryError extends AgentError<
   | "BILL_DIFFERS"
+  | "BILL_NOT_CHECKED"
   | "BILL_NO_ISSUER"
   | "BILL_NUMBER_TAKEN"
   | "BOOKS_BEHIND"

@@ -129,7 +129,7 @@ export function filteredBlockLines(
  * filtered out.
  */
 export function refWithin(filtered: FilteredBlock, ref: LineRef): LineRef | null {
-  if (ref.section === SECTIONS.charge) return ref;
+  if (ref.section === SECTIONS.charge || ref.section === SECTIONS.difference) return ref;
   const place = sectionPlaces(filtered, ref).indexOf(ref.place);
   return place < 0 ? null : { ...ref, place };
 }

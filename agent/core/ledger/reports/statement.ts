@@ -10,7 +10,15 @@ import type { IntervalIndex, MicroCoins } from "../../units.ts";
 import { microCoins } from "../../units.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
 import { changeOf, type StatementLine } from "./statementLine.ts";
-import { addInterval, addLine, energyOf, openSums, type StatementEnergy } from "./statementSums.ts";
+import {
+  addInterval,
+  addLine,
+  addMetered,
+  energyOf,
+  type Metered,
+  openSums,
+  type StatementEnergy,
+} from "./statementSums.ts";
 
 /** The intervals `[from, to)`. */
 export type Period = { readonly from: IntervalIndex; readonly to: IntervalIndex };
@@ -41,6 +49,8 @@ export type StatementInput = {
   readonly lines: readonly StatementLine[];
   /** The settled intervals of the period. */
   readonly intervals: readonly SettledInterval[];
+  /** The late energy that the final settlement has placed in intervals, and booked in the period. */
+  readonly placed?: readonly Metered[];
   readonly keys: ReadonlySet<MemberId>;
 };
 
@@ -51,7 +61,14 @@ export type StatementInput = {
  *
  * @source docs/reference/protocol/settlement.md, "Statements"
  */
-export function statementOf({ period, found, lines, intervals, keys }: StatementInput): Statement {
+export function statementOf({
+  period,
+  found,
+  lines,
+  intervals,
+  placed = [],
+  keys,
+}: StatementInput): Statement {
   const opening =
     found +
     sum(
@@ -67,6 +84,7 @@ export function statementOf({ period, found, lines, intervals, keys }: Statement
   const sums = openSums();
   for (const line of own) addLine(sums, line);
   for (const settled of intervals) addInterval(sums, settled, keys);
+  addMetered(sums, placed, keys);
   return {
     period,
     opening: microCoins(opening),

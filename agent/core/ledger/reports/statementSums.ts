@@ -4,12 +4,14 @@
  *
  * @source docs/reference/protocol/settlement.md, "Statements"
  */
+
 import { addTo } from "../../integers.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { type MicroCoins, microCoins, type Wh, wh } from "../../units.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
+import { SECTIONS } from "./lineRef.ts";
 import { possibleSaving, savedBy } from "./savings.ts";
-import type { LineKind, StatementLine } from "./statementLine.ts";
+import { changeOf, type LineKind, type StatementLine } from "./statementLine.ts";
 
 /** The categories by which money is summed. */
 export type SumKind = LineKind | "fee" | "carbon";
@@ -31,7 +33,7 @@ export const OFF_LEDGER_NAMES = [
 ] as const;
 export type OffLedgerName = (typeof OFF_LEDGER_NAMES)[number];
 
-/** A period's energy in Wh. Only the last two fields include energy that was reported late. */
+/** A period's energy in Wh. The last two fields have the late energy that the final settlement has not placed. */
 export type StatementEnergy = {
   readonly generated: Wh;
   readonly consumed: Wh;
@@ -60,9 +62,19 @@ export type RunningSums = {
   readonly received: Map<LineKind, bigint>;
   readonly given: Map<LineKind, bigint>;
   readonly metered: Map<"generated" | "consumed" | "deficit" | "excess", bigint>;
+  /** The part of `money` that comes from the final settlement, and is not in the ledger's balance. */
+  differences: bigint;
   /** The number of intervals that closed without a reading from the household. */
   missingIntervals: number;
 };
+
+/** What a member's meters measured in one interval. */
+export type Metered = { readonly member: MemberId; readonly generated: bigint; readonly consumed: bigint };
+
+/** Returns what a line changes on the ledger. A difference reaches the ledger only with a later posting. */
+export function ledgerChangeOf(line: StatementLine): bigint {
+  return line.ref.section === SECTIONS.difference ? 0n : changeOf(line);
+}
 
 /** Creates empty sums. */
 export function openSums(): RunningSums {
@@ -72,6 +84,7 @@ export function openSums(): RunningSums {
     received: new Map(),
     given: new Map(),
     metered: new Map(),
+    differences: 0n,
     missingIntervals: 0,
   };
 }
@@ -80,6 +93,7 @@ export function openSums(): RunningSums {
 export function addLine(sums: RunningSums, line: StatementLine): void {
   const { kind, amount, fee, carbon, received, given, direct, alone } = line;
   addTo(sums.money, kind, amount);
+  sums.differences += changeOf(line) - ledgerChangeOf(line);
   if (fee !== 0n) addTo(sums.money, "fee", -fee);
   if (carbon !== 0n) addTo(sums.money, "carbon", -carbon);
   addTo(sums.received, kind, received);
@@ -98,31 +112,42 @@ export function addInterval(
   { outcome }: SettledInterval,
   keys: ReadonlySet<MemberId>,
 ): void {
-  for (const { member, generated, consumed, position } of outcome.positions) {
+  addMetered(sums, outcome.positions, keys);
+  if (outcome.missing.some(({ member }) => keys.has(member))) sums.missingIntervals += 1;
+}
+
+/** Adds a household's energy in single intervals, which may be late energy that the final settlement has placed. */
+export function addMetered(
+  sums: RunningSums,
+  positions: readonly Metered[],
+  keys: ReadonlySet<MemberId>,
+): void {
+  for (const { member, generated, consumed } of positions) {
     if (!keys.has(member)) continue;
+    const position = generated - consumed;
     addTo(sums.metered, "generated", generated);
     addTo(sums.metered, "consumed", consumed);
     if (position < 0n) addTo(sums.metered, "deficit", -position);
     else addTo(sums.metered, "excess", position);
   }
-  if (outcome.missing.some(({ member }) => keys.has(member))) sums.missingIntervals += 1;
 }
 
 /** Adds up the sums of consecutive periods, which must be sorted oldest first. */
 export function joinedSums(parts: readonly RunningSums[]): RunningSums {
   const whole = openSums();
-  for (const { money, offLedger, received, given, metered, missingIntervals } of parts) {
+  for (const { money, offLedger, received, given, metered, differences, missingIntervals } of parts) {
     for (const [kind, amount] of money) addTo(whole.money, kind, amount);
     for (const [name, amount] of offLedger) addTo(whole.offLedger, name, amount);
     for (const [kind, amount] of received) addTo(whole.received, kind, amount);
     for (const [kind, amount] of given) addTo(whole.given, kind, amount);
     for (const [kind, amount] of metered) addTo(whole.metered, kind, amount);
+    whole.differences += differences;
     whole.missingIntervals += missingIntervals;
   }
   return whole;
 }
 
-/** Returns the net change of the balance in micro-coins. */
+/** Returns the sum of all amounts in micro-coins, including the differences. */
 export function balanceChange({ money }: RunningSums): bigint {
   return [...money.values()].reduce((sum, amount) => sum + amount, 0n);
 }

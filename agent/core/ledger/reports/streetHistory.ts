@@ -189,7 +189,8 @@ export function signingKeysOf(history: StreetHistory, member: MemberId): readonl
   return signers.flatMap((id) => history.households.get(id)?.publicKey ?? []);
 }
 
-function newestKeyOf(successors: StreetHistory["successors"], member: MemberId): MemberId {
+/** Returns the key that has replaced a key in the end, or the key itself. */
+export function newestKeyOf(successors: StreetHistory["successors"], member: MemberId): MemberId {
   let newest = member;
   // A key cannot return, but the history is not verified, so the number of steps is bounded.
   for (let steps = successors.size; steps > 0 && successors.has(newest); steps -= 1)

@@ -51,3 +51,12 @@ export function LateReasons({ late }: { readonly late: LateView }): VNode {
     </>
   );
 }
+
+/** Says why the final settlement has added a line. */
+export function DifferenceReason({ cause }: { readonly cause: NonNullable<LineView["cause"]> }): VNode {
+  return (
+    <Section title={laterTexts.late.differenceTitle}>
+      <p>{laterTexts.late.differences[cause].why}</p>
+    </Section>
+  );
+}

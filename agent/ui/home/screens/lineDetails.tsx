@@ -19,7 +19,7 @@ import {
 import { laterTexts } from "../laterTexts.ts";
 import { day, t } from "../messages.ts";
 import { useLedger } from "../queries.ts";
-import { LateReasons, lateRows, periodText } from "./lateEnergy.tsx";
+import { DifferenceReason, LateReasons, lateRows, periodText } from "./lateEnergy.tsx";
 import { lineAmount, lineTitle } from "./money.tsx";
 
 export function LineDetails({ live, route: [reference = ""] }: ScreenProps): VNode {
@@ -43,10 +43,11 @@ export function LineDetails({ live, route: [reference = ""] }: ScreenProps): VNo
               <div class="stack">
                 <Calculation line={proof.line} />
                 {proof.line.late && <LateReasons late={proof.line.late} />}
+                {proof.line.cause && <DifferenceReason cause={proof.line.cause} />}
                 {proof.meters.length > 0 && <Readings meters={proof.meters} />}
               </div>
               <div class="stack">
-                <Verification proof={proof} />
+                {proof.line.cause ? <Derivation line={proof.line} /> : <Verification proof={proof} />}
               </div>
             </div>
           </>
@@ -102,6 +103,16 @@ function Readings({ meters }: Pick<ProofView, "meters">): VNode {
     <Section title={why.meters}>
       {tables}
       <p class="quiet">{why.compare}</p>
+    </Section>
+  );
+}
+
+/** A difference is not in the ledger, so the browser has no signed bytes to verify. */
+function Derivation({ line }: { readonly line: LineView }): VNode {
+  return (
+    <Section title={laterTexts.why.proof}>
+      <p>{laterTexts.late.derived}</p>
+      <code>edso explain {line.reference}</code>
     </Section>
   );
 }

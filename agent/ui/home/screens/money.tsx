@@ -135,6 +135,7 @@ function Statement({ isLead, billsKey, children, ...props }: StatementProps): VN
     <div class="columns">
       <div class="stack">
         <Result live={live} {...rounded} sums={sums} settled={settled} isLead={isLead} />
+        {sums.isProvisional && <p class="quiet">{laterTexts.money.provisional}</p>}
         <Balance live={live} billsKey={billsKey} isLead={false} />
         {children}
         <Breakdown {...rounded} sums={sums}>
@@ -270,6 +271,7 @@ function Line({ live, line }: LiveProps & { readonly line: LineView }): VNode {
           {lineTitle(line)}
           <small>
             {line.late ? periodText(live, line, shortDay) : intervalText(live, line.interval)}
+            {line.cause && ` · ${laterTexts.late.differences[line.cause].label}`}
             {isDirect && ` · ${laterTexts.money.direct}`}
           </small>
         </span>

@@ -50,6 +50,7 @@ export const deMoney: typeof enMoney = {
     paid: "Zahlungen seitdem",
     energy: "Strom seitdem",
   },
+  provisional: "Diese Beträge sind vorläufig, weil für diesen Zeitraum noch Messwerte fehlen. Eine Differenz zählt an dem Tag, an dem sie eintreffen.",
   withoutBills: "Dieser Betrag ist vorläufig, weil Ihr Gateway noch keine Rechnungen empfangen kann. Was fällig ist, steht auf Ihrer neuesten Rechnung.",
   lines: "Kontoauszug",
   linesText: "Wählen Sie eine Buchung aus, um ihre Berechnung zu sehen.",

@@ -49,6 +49,7 @@ export const enMoney = {
     paid: "Payments since",
     energy: "Energy since",
   },
+  provisional: "These amounts are provisional, because some readings for this period have not reached the street yet. Any difference counts on the day on which they arrive.",
   withoutBills: "This amount is provisional, because your street cannot yet send bills to your gateway. Your newest bill states what is due.",
   lines: "Statement",
   linesText: "Select an entry to see how it was calculated.",

@@ -6,20 +6,17 @@ import {
   assertBillable,
   sharingWarnings,
 } from "../../../../../../agent/app/accounts/street/billedSharing.ts";
-import { lateEnergyWarnings } from "../../../../../../agent/app/accounts/street/lateAcrossAnswers.ts";
 import { assertSettled, unreadIn } from "../../../../../../agent/app/accounts/street/planStreetBills.ts";
 import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
 import { DAY_MS } from "../../../../../../agent/core/units.ts";
 import {
   ASH,
   billFiles,
-  correction,
   day,
   days,
   ELM,
   HOUSEHOLDS,
   inventedStreet,
-  lateReading,
   OAK,
   payment,
   supplied,
@@ -267,77 +264,6 @@ test("a home is unread if a gap in its readings touches the period", () => {
   };
   assert.equal([isUnread(1, 4), isUnread(1, 5), isUnread(7, 9), isUnread(8, 9)], [false, true, true, false]);
   assert.not(isUnread(6, 6, null));
-});
-
-/** The street is a community from 4 to 7 January. Returns the warnings for oak's bill 9 about one late reading. */
-function lateWarnings({
-  bill,
-  outage,
-  booked,
-  late = correction(OAK, 1_000n),
-  standing = "new",
-  kind = "late",
-  pruned,
-}) {
-  return withTemporaryDirectory(async (directory) => {
-    const ofDays = Array.from({ length: booked + 1 }, (_, at) =>
-      at + 1 === booked ? { late: [lateReading(outage, late)] } : {},
-    );
-    const street = await inventedStreet(directory, { blocks: ofDays, pruned });
-    const answers = [
-      { ...days(1, 4), sharing: "joint" },
-      { ...days(4, booked > 30 ? 99 : 7), sharing: "registered" },
-    ];
-    const bills = [bill].flat().map((part) => ({
-      standing,
-      part: { ...part, account: "0001" },
-      bill: { number: 9, style: {}, figures: { lines: [{ kind }] } },
-    }));
-    return (await lateEnergyWarnings(street, answers, bills)).join("|");
-  });
-}
-
-test("a bill warns of late energy that flowed while the street was a community", async () => {
-  const usual = { bill: days(8, 10), outage: days(6, 8), booked: 8 };
-  const warning = /^bill 9 includes 0.30 for late energy from 2027-01-06 to 2027-01-08[^|]*adjust 0001`$/;
-  for (const change of [
-    {},
-    { booked: 9 },
-    { pruned: 7 },
-    { bill: [days(8, 9), days(9, 10)] },
-    { bill: [days(7, 8), days(8, 9)] },
-    { bill: days(7, 9) },
-  ])
-    assert.match(await lateWarnings({ ...usual, ...change }), warning);
-  for (const change of [
-    { outage: days(7, 8) },
-    { outage: days(2, 4) },
-    { bill: days(9, 10) },
-    { bill: days(6, 10) },
-    { bill: days(7, 10), pruned: 7 },
-    { standing: "issued" },
-    { kind: "local" },
-    { late: correction(ELM, 1_000n) },
-    { late: correction(OAK, 0n) },
-    { late: { ...correction(OAK, 0n), consumed: 1_000n, isDirect: true } },
-  ])
-    assert.is(await lateWarnings({ ...usual, ...change }), "");
-});
-
-test("the last bill before a community warns of its late energy in the next 31 days", async () => {
-  const usual = { bill: days(2, 4), outage: days(3, 4), kind: "local" };
-  for (const booked of [4, 34])
-    assert.match(
-      await lateWarnings({ ...usual, booked }),
-      /^no bill will include 0.30 for late energy[^|]*$/,
-    );
-  for (const change of [
-    { booked: 35 },
-    { booked: 7 },
-    { booked: 3, outage: days(2, 3) },
-    { booked: 5, outage: days(4, 5) },
-  ])
-    assert.is(await lateWarnings({ ...usual, ...change }), "");
 });
 
 test.run();

@@ -1,0 +1,117 @@
+/**
+ * Finds what a street's bill must know about the final settlement outside its own period, and what it records.
+ *
+ * @source docs/reference/bills.md, "The final settlement"
+ */
+
+import type { Bill } from "../../../api/printed/bills.ts";
+import { awaitedReadings } from "../../../core/ledger/final/awaitedReadings.ts";
+import { FINAL_SETTLEMENT_REVISION, type LateSpan } from "../../../core/ledger/reports/difference.ts";
+import { changeOf } from "../../../core/ledger/reports/statementLine.ts";
+import { oldestOpen } from "../../../core/metering/coverage.ts";
+import { laterInterval } from "../../../core/metering/interval.ts";
+import { readBlocks } from "../../ledger/reader/blocks.ts";
+import { lateEntriesIn, mayHaveLateEnergy } from "../lateExcess.ts";
+import { billedBlocks } from "./billedBlocks.ts";
+import type { PartSums } from "./periodCharges.ts";
+import { openingState, type ReadAccounts } from "./streetAccounts.ts";
+
+/**
+ * Adds the differences of the time before an account's first bill, which the ledger's opening balance lacks. The bill
+ * records them, because their blocks are pruned before its own.
+ *
+ * @param billed the parts that have a bill or get one
+ */
+export async function addOpeningDifferences(
+  street: ReadAccounts,
+  sums: readonly PartSums[],
+  billed: readonly { readonly account: string; readonly from: number }[],
+): Promise<void> {
+  const first = sums.filter(
+    ({ part }) => !billed.some(({ account, from }) => account === part.household.account && from < part.from),
+  );
+  const add = (own: PartSums, amount: bigint) => {
+    own.openingDifferences += amount;
+    own.opening += amount;
+    own.closing += amount;
+  };
+  for (const own of first) add(own, -BigInt(own.part.kept?.finalSettlement?.openingMicroCoins ?? 0));
+
+  const { ledger } = street;
+  const startOf = ({ since, part }: PartSums) =>
+    Math.max(since, part.household.from, ledger.base.nextInterval);
+  const unread = first.filter((own) => !own.part.kept && startOf(own) < own.part.from);
+  if (unread.length === 0) return;
+  const state = await openingState(ledger, Math.min(...unread.map(startOf)));
+  if (!mayHaveLateEnergy(state, ledger.head)) return;
+
+  const blocks = await billedBlocks(street);
+  for await (const { final } of blocks.after(state, Math.max(...unread.map(({ part }) => part.from))))
+    for (const difference of final?.differences ?? []) {
+      const { member, booked } = difference;
+      const own = unread.find(({ part }) => part.household.keys.has(member));
+      if (own !== undefined && own.since <= booked && booked < own.part.from) add(own, changeOf(difference));
+    }
+}
+
+/** Returns {@link pendingAt} for the end of each part. */
+export async function pendingByEnd(street: ReadAccounts, sums: readonly PartSums[]) {
+  const pending = new Map<number, readonly LateSpan[]>();
+  for (const end of new Set(sums.map(({ part }) => part.to))) pending.set(end, await pendingAt(street, end));
+  return pending;
+}
+
+/**
+ * Returns the times whose differences are booked from an interval on: those that still await readings, and those whose
+ * readings have arrived since.
+ */
+async function pendingAt(street: ReadAccounts, interval: number): Promise<readonly LateSpan[]> {
+  const { ledger, state, genesis } = street;
+  const pending = [...awaitedReadings(state, genesis.intervalMs)];
+  const first = await openingState(ledger, interval);
+  if (!mayHaveLateEnergy(first, state)) return pending;
+
+  for await (const { block } of readBlocks(ledger.source, first.height + 1, state.height)) {
+    if (oldestOpen(block.header.from, genesis.intervalMs) > interval) break;
+    for (const { correction, outage, booked } of lateEntriesIn(block))
+      if (booked >= interval && outage.from < interval)
+        pending.push({ member: correction.member, from: outage.from, to: laterInterval(outage.to, -1) });
+  }
+  return pending;
+}
+
+/**
+ * Returns the fields with which a draft records its settlement. The correction of an earlier release's bill has none.
+ *
+ * @param pending see {@link pendingAt}
+ */
+export function settlementFields(
+  { genesis }: ReadAccounts,
+  sums: PartSums,
+  pending: readonly LateSpan[],
+): Pick<Bill, "finalSettlement" | "offLedgerMicroCoins"> {
+  const { part, since, differences, causes, estimatedWh, openingDifferences } = sums;
+  if (!Number.isFinite(since)) return {};
+
+  const neighbours = causes.get("neighbour-reading") ?? 0n;
+  const hasOwn = [...causes.keys()].some((cause) => cause !== "neighbour-reading");
+  const unposted = openingDifferences + differences;
+
+  const end = Math.min(part.to, part.household.to ?? part.to);
+  const isProvisional = pending.some(({ from, to }) => from < end && to >= part.from);
+
+  return {
+    finalSettlement: {
+      revision: FINAL_SETTLEMENT_REVISION,
+      sinceMs: since * genesis.intervalMs,
+      ...(hasOwn && { ownMicroCoins: `${neighbours - differences}` }),
+      ...(neighbours !== 0n && { neighbourMicroCoins: `${-neighbours}` }),
+      ...(estimatedWh !== 0n && { estimatedWh: Number(estimatedWh) }),
+      ...(openingDifferences !== 0n && { openingMicroCoins: `${-openingDifferences}` }),
+      ...((causes.size > 0 || openingDifferences !== 0n) && { hasDifferences: true }),
+      ...(sums.unchecked.length > 0 && { isIncomplete: true }),
+      ...(isProvisional && { isProvisional: true }),
+    },
+    ...(unposted !== 0n && { offLedgerMicroCoins: `${-unposted}` }),
+  };
+}

@@ -1,0 +1,212 @@
+/** Compares the bills and reports of a street in which a reading is late with those of a punctual twin. */
+
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { documentOf } from "../../../agent/app/accounts/bills/documentOf.ts";
+import { issueBills } from "../../../agent/app/accounts/bills/issueBills.ts";
+import { streetAccounting } from "../../../agent/app/accounts/street/streetAccounting.ts";
+import { readStreetAccounts } from "../../../agent/app/accounts/street/streetAccounts.ts";
+import { agentSource } from "../../../agent/app/ledger/source.ts";
+import { intervalIndex } from "../../../agent/core/units.ts";
+import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
+import { hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
+import { dated, euros, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
+import { signPolicy } from "../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../support/ledger/testTariff.ts";
+
+const day = (number) => `2026-03-0${number}`;
+const days = (from, to) => `--from ${day(from)} --to ${day(to)}`;
+/** The last hour of 2 March. Its late reading arrives with the first block of 3 March. */
+const HOUR = `${day(2)} 23:00`;
+/** In that hour, dep2 uses 3 kWh and generates 1 kWh, and dep3 has 4 kWh to sell. */
+const planted = { [`dep2 ${hourAt(HOUR)}`]: [1_000, 3_000], [`dep3 ${hourAt(HOUR)}`]: [4_000, 0] };
+const PUNCTUAL = { from: day(1), until: day(5), planted };
+const LATE = { ...PUNCTUAL, late: HOUR };
+
+const chargesOf = (bills) =>
+  bills.map(({ account, figures }) => [account, figures.lines, figures.dueMicroCoins]);
+const closingsOf = async ({ ok }) =>
+  JSON.parse(await ok("dues --month 2026-03 --json")).accounts.map(({ name, closing }) => [name, closing]);
+const summaryOf = async ({ ok }, member) =>
+  JSON.parse(await ok(`statement --summary ${days(1, 5)} --member ${member} --json`));
+
+async function checked({ edso, directory }, { standing: _, ...bill }) {
+  await writeFile(join(directory, "checked.json"), JSON.stringify(bill));
+  return edso(["street", "check-bill", join(directory, "checked.json")]);
+}
+
+/** Pays a bill, which also posts what the bills have beyond the ledger. */
+function payBill({ pay }, { figures, terms }) {
+  return pay(dated(day(5), entryOf(euros(figures.dueCents), transactionOf(terms.reference))));
+}
+
+const twin = {};
+test.before(() =>
+  withTreasurer(async (treasurer) => {
+    const bills = await treasurer.bills(`--all ${days(1, 5)}`);
+    const summaries = [await summaryOf(treasurer, "dep2"), await summaryOf(treasurer, "dep3")];
+    Object.assign(twin, { bills, summaries, dues: await closingsOf(treasurer) });
+    await payBill(treasurer, bills[1]);
+    Object.assign(twin, { paidDues: await closingsOf(treasurer), owed: treasurer.owed() });
+  }, PUNCTUAL),
+);
+
+test("bills, dues and statements are those of a punctual street, also after the posting", () =>
+  withTreasurer(async (treasurer) => {
+    const bills = await treasurer.bills(`--all ${days(1, 5)}`);
+    assert.equal(chargesOf(bills), chargesOf(twin.bills));
+    assert.equal(await closingsOf(treasurer), twin.dues, "the supplier's account is right too");
+    for (const [at, member] of ["dep2", "dep3"].entries()) {
+      const { microCoins, energyWh, closingMicroCoins, differencesMicroCoins } = await summaryOf(
+        treasurer,
+        member,
+      );
+      const punctual = twin.summaries[at];
+      assert.equal({ correction: "0", ...microCoins }, { correction: "0", ...punctual.microCoins });
+      assert.equal(energyWh, punctual.energyWh);
+      assert.is(BigInt(closingMicroCoins), treasurer.state().money.accounts.get(memberIdOfKey(member)));
+      assert.is(
+        BigInt(closingMicroCoins) + BigInt(differencesMicroCoins),
+        BigInt(punctual.closingMicroCoins),
+      );
+    }
+
+    assert.not.equal(treasurer.owed()[1], twin.owed[1]);
+    await payBill(treasurer, bills[1]);
+    assert.equal(treasurer.owed(), twin.owed, "the posting brings the differences to the ledger");
+    assert.equal(await closingsOf(treasurer), twin.paidDues, "the dues do not count them twice");
+
+    await treasurer.jumpTo(day(6));
+    const next = await treasurer.bills(`2 ${days(5, 6)}`);
+    assert.equal(
+      next.map(({ figures, offLedgerMicroCoins }) => [figures.lines, figures.dueCents, offLedgerMicroCoins]),
+      [[[], 0, undefined]],
+    );
+  }, LATE));
+
+test("a provisional bill stays valid, and the next one says why its amount changed", () =>
+  withTreasurer(async (treasurer) => {
+    const { bills, ok, directory } = treasurer;
+    const first = await bills(`--all ${days(1, 3)}`);
+    assert.ok(first.every(({ finalSettlement }) => finalSettlement.isProvisional));
+    assert.match(await readFile(join(directory, "bills", "all.html"), "utf8"), "This bill is provisional");
+
+    const second = await bills(`--all ${days(3, 5)}`);
+    const dueOf = (all) => all.map(({ figures }) => figures.dueMicroCoins);
+    assert.equal(dueOf(second), dueOf(twin.bills));
+    assert.ok(second.every(({ finalSettlement }) => !finalSettlement.isProvisional));
+    assert.ok((await bills(`--all ${days(1, 3)} --correct`)).every(({ standing }) => standing === "issued"));
+
+    const remarksOf = (bill, language) =>
+      documentOf({ ...bill, style: { ...bill.style, language } }).remarks.join();
+    assert.match(remarksOf(second[1], "en"), "your gateway reported late");
+    assert.match(remarksOf(second[2], "en"), /neighbours arrived late.*changed the total by .*0\.\d\d/);
+    assert.match(remarksOf(second[2], "de"), /Nachbarn kamen verspätet.*0,\d\d/);
+
+    for (const bill of [first[1], second[1], second[2]])
+      assert.match((await checked(treasurer, bill)).out, /matches the ledger.*revision 1/s);
+    const { finalSettlement, ...withoutRevision } = second[2];
+    assert.match((await checked(treasurer, withoutRevision)).error, /lines.*BILL_DIFFERS/s);
+    const newer = { ...second[2], finalSettlement: { ...finalSettlement, revision: 2 } };
+    assert.match((await checked(treasurer, newer)).error, /not checked.*BILL_NOT_CHECKED/s);
+
+    const { lines } = JSON.parse(await ok(`statement ${days(2, 4)} --member dep3 --json`));
+    const sold = lines.find(({ cause, kind }) => cause === "neighbour-reading" && kind === "sold");
+    assert.equal([sold.interval, sold.bookedInterval], [hourAt(HOUR), hourAt(day(3))]);
+    assert.match(
+      await ok(`explain ${sold.reference}`),
+      /a neighbour's reading arrived late.*reading from dep2/s,
+    );
+    assert.match(await ok(`statement ${days(2, 4)} --member dep3`), "final: neighbour's late reading");
+  }, LATE));
+
+test("a first bill opens with the differences of the time before it", () =>
+  withTreasurer(async ({ bills }) => {
+    for (const standing of ["new", "issued"])
+      assert.equal(
+        (await bills(`--all ${days(4, 5)}`)).map((bill) => [bill.standing, bill.figures.dueMicroCoins]),
+        twin.bills.map(({ figures }) => [standing, figures.dueMicroCoins]),
+      );
+  }, LATE));
+
+test("a period that was billed without the final settlement is not repriced anywhere", () =>
+  withTreasurer(
+    async (treasurer) => {
+      const { billed, directory, bills, ok, state } = treasurer;
+
+      // The bill of account 1 gets the form of release 0.5.0. That home has no difference in the hour.
+      const agent = agentClient(join(directory, "agent.sock"));
+      const place = { context: billed.street.context, dataDirectory: directory, env: {}, nowMs: Date.now };
+      const accounting = streetAccounting(
+        await readStreetAccounts({ ...place, agent, ledger: agentSource(agent) }),
+      );
+      const period = accounting.periodOf({ from: day(1), to: day(4) });
+      const [{ bill }] = (await accounting.planBills({ period, named: ["1"], corrects: false })).bills;
+      const { finalSettlement: _, ...earlier } = bill;
+      await issueBills(accounting, bill.ledger.chainId, [{ standing: "new", bill: earlier }]);
+      assert.match(
+        (await checked(treasurer, earlier)).out,
+        /matches the ledger.*does not include the final/s,
+      );
+
+      const issued = await bills(`2 3 ${days(1, 4)}`);
+      assert.ok(issued[0].figures.lines.some(({ kind }) => kind === "late"));
+      assert.equal(
+        (await bills(`2 3 ${days(1, 4)} --correct`)).map(({ standing }) => standing),
+        ["issued", "issued"],
+      );
+
+      const balances = ["dep2", "dep3"].map((name) => state().money.accounts.get(memberIdOfKey(name)));
+      const next = await bills(`2 3 ${days(4, 5)}`);
+      assert.equal(
+        next.map(({ figures }) => -BigInt(figures.dueMicroCoins)),
+        balances,
+      );
+      assert.equal(
+        (await closingsOf(treasurer)).slice(1, 3).map(([, closing]) => BigInt(closing)),
+        balances,
+      );
+      assert.is((await summaryOf(treasurer, "dep3")).differencesMicroCoins, undefined);
+      assert.not.match(await ok(`statement ${days(1, 5)} --member dep2`), "final:");
+    },
+    { ...LATE, planted: { ...planted, [`dep1 ${hourAt(HOUR)}`]: [0, 0] } },
+  ));
+
+/** Returns the transaction that gives the street another answer about sharing from 3 March on. */
+function answered(sharing) {
+  const earliest = intervalIndex(hourAt(day(3)));
+  const policy = euroPolicy({ sharing }, { microgridId: "test-street", intervalMs: 3_600_000, earliest });
+  const signed = signPolicy({ ...policy, version: 2 }, "grid-admin");
+  return { [`${day(1)} 12:00`]: { kind: "policy", signed } };
+}
+
+test("energy that flowed in a community is on no bill, although it arrives afterwards", async () => {
+  const charges = [];
+  for (const plan of [PUNCTUAL, LATE])
+    await withTreasurer(
+      async ({ bills }) => {
+        charges.push(chargesOf(await bills(`--all ${days(3, 5)}`)));
+      },
+      {
+        ...plan,
+        tariff: { sharing: "registered", supplierPaidBy: undefined },
+        transactions: answered("joint"),
+      },
+    );
+  assert.equal(charges[1], charges[0]);
+});
+
+test("the last bills before a community name what arrived after its start", () =>
+  withTreasurer(
+    async ({ ok }) => {
+      // The 2 kWh that dep2 bought cost 0.21 each, plus a fee of 0.005.
+      const text = (await ok(`bill --all ${days(1, 3)} --draft`)).replace(/\s+/g, " ");
+      assert.match(text, /no bill will include 0\.43 for late energy[^`]*`edso books adjust 0002`/);
+    },
+    { ...LATE, transactions: answered("registered") },
+  ));
+
+test.run();
