@@ -7,6 +7,7 @@ import { cheapDirectory } from "../../rigs/rig.ts";
 import { buildTotals } from "../../support/storage/builtTotals.ts";
 import { streetAt } from "../../support/storage/streetAt.ts";
 import type { Size } from "../targets/figure.ts";
+import { Outage } from "./outage.ts";
 import { GATEWAY, INTERVAL_MS, layOutAged, writeUntil } from "./writeLedger.ts";
 
 export type Age = {
@@ -15,6 +16,8 @@ export type Age = {
   /** If set, every member registers a record of its load profile each day. */
   readonly hasRecords?: true;
   readonly protocolVersion?: number;
+  /** The number of homes whose readings of the last month all arrive at its end. The daily totals are then not built. */
+  readonly lateHomes?: number;
 };
 
 /** The ledger that the targets are measured on, and the young one that a start is compared with. */
@@ -65,7 +68,7 @@ export async function withAgedGateway<Result>(
     const cutAt = beforeSnapshot > firstInterval ? beforeSnapshot : now;
     await writeUntil(street, cutAt, tell, () => cp(stopped, cut, { recursive: true }));
     await writeUntil(street, now, tell);
-    await buildTotals(stopped);
+    if (!age.lateHomes) await buildTotals(stopped);
     return await use({ stopped, cut, firstInterval, nextInterval: now });
   } finally {
     await rm(scratch, { recursive: true, force: true });
@@ -80,19 +83,25 @@ export async function copyKept(kept: string, copy: string): Promise<void> {
 /** Continues a kept street. One that was kept on an earlier day has more blocks than its name says. */
 async function fromKept(
   street: string,
-  { days, members, hasRecords, protocolVersion }: Age,
+  { days, members, hasRecords, protocolVersion, lateHomes = 0 }: Age,
   until: number,
   tell: (line: string) => void,
 ) {
   const variant = `${hasRecords ? "-records" : ""}${protocolVersion ? `-version-${protocolVersion}` : ""}`;
-  const kept = join(KEPT, `${members}-members-${days}-days${variant}`);
+  const kept = join(
+    KEPT,
+    `${members}-members-${days}-days${variant}${lateHomes ? `-${lateHomes}-late` : ""}`,
+  );
   if (existsSync(kept)) return copyKept(kept, street);
   await layOutAged(street, members, days, protocolVersion);
-  const { firstInterval } = (await streetAt(join(street, GATEWAY))).genesis;
-  if (hasRecords) await writeUntil(street, firstInterval + 1, tell, undefined, RECORD_TERMS);
+  const { genesis, roster } = await streetAt(join(street, GATEWAY));
+  const { firstInterval } = genesis;
+  if (hasRecords) await writeUntil(street, firstInterval + 1, tell, undefined, { wanted: RECORD_TERMS });
   if (firstInterval >= until) return;
-  await writeUntil(street, until, tell);
-  await buildTotals(join(street, GATEWAY));
+  const neighbours = roster.members.filter(({ name }) => name !== GATEWAY).map(({ id }) => id);
+  const outage = new Outage(neighbours.slice(0, lateHomes), { first: firstInterval, until });
+  await writeUntil(street, until, tell, undefined, { outage });
+  if (lateHomes === 0) await buildTotals(join(street, GATEWAY));
   await mkdir(KEPT, { recursive: true });
   await cp(street, `${kept}.${process.pid}`, { recursive: true });
   await rename(`${kept}.${process.pid}`, kept);

@@ -27,6 +27,7 @@ import type { LedgerService } from "../../../agent/services/ledger/ledger.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import { measuredFrom } from "../../support/ledger/chainBuilder.ts";
 import { FIRST_REGISTER_WH } from "../../support/ledger/paperLedger.ts";
+import type { Outage } from "./outage.ts";
 import { quickSigner, type Sign } from "./quickSigner.ts";
 
 export const INTERVALS_A_DAY = 96;
@@ -44,21 +45,27 @@ export async function loadStreetKeys(street: string, { roster }: LedgerContext):
   return keys;
 }
 
-/**
- * Commits the block of the next interval, and throws if a transaction is refused.
- * @param wanted A transaction of the GridAdmin that replaces the one that is due.
- */
+/** How blocks differ from the usual ones. */
+export type Variation = {
+  /** A transaction of the GridAdmin that replaces the one that is due. */
+  readonly wanted?: TransactionContent;
+  readonly outage?: Outage;
+};
+
+/** Commits the block of the next interval, and throws if a transaction is refused. */
 export async function commitNext(
   ledger: LedgerService,
   keys: StreetKeys,
-  wanted?: TransactionContent,
+  { wanted, outage }: Variation,
 ): Promise<void> {
   const { next, state, headCertificate } = ledger;
+  const readings = readingsOf(next, state, keys, outage);
+  const { timely, late } = outage?.deliver(state.nextInterval, readings) ?? { timely: readings, late: [] };
   const assembled = assembleBlock(next, state, {
     parentCertificate: headCertificate,
     claim: mandateFor(seatingOf(next, state), round(0), null),
-    late: [],
-    intervals: [readingsOf(next, state, keys)],
+    late,
+    intervals: [timely],
     transactions: [...transactionsOf(next, state, keys, wanted), ...recordsOf(next, state, keys)],
   });
   const { height, head } = assembled.state;
@@ -70,14 +77,21 @@ export async function commitNext(
   );
 }
 
-/** Returns the next readings. Every second home has a solar roof, and registers continue from the state's totals. */
-function readingsOf({ roster }: LedgerContext, state: LedgerState, keys: StreetKeys): SignedReading[] {
+/** Returns the next readings. Every second home has a solar roof, and registers continue from the last reading. */
+function readingsOf(
+  { roster }: LedgerContext,
+  state: LedgerState,
+  keys: StreetKeys,
+  outage?: Outage,
+): SignedReading[] {
   const interval = state.nextInterval;
   const random = seededRandom(interval);
   const sun = Math.max(0, Math.sin((((interval % INTERVALS_A_DAY) / 4 - 6) * Math.PI) / 12));
   return roster.members.map(({ id: member, name }) => {
-    const { totals, sequence = 0 } = state.members.get(member) ?? {};
-    const registers = [totals?.generated ?? 0n, totals?.consumed ?? 0n].map((wh) => wh + FIRST_REGISTER_WH);
+    const { coverage, sequence: settled = 0 } = state.members.get(member) ?? {};
+    const { content: last, sequence = settled } = outage?.newestOf(member)?.reading ?? {};
+    const ends = last?.kind === "measured" ? last.meters.map(({ end }) => end) : coverage?.edge?.registers;
+    const registers = [0, 1].map((meter) => ends?.[meter]?.[0] ?? FIRST_REGISTER_WH);
     const hasRoof = Number(name.replace(/\D/g, "")) % 2;
     const energy = [Math.round(900 * sun * hasRoof * random()), 25 + Math.round(175 * random())] as const;
     const framesHash = hash("sha256", `${name} ${interval}`) as Hash;

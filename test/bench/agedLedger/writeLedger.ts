@@ -7,7 +7,6 @@ import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts"
 import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { renderConfig } from "../../../agent/config/settings/template.ts";
 import { saveDirectory } from "../../../agent/config/stored/directoryFiles.ts";
-import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
 import { gatewayConfig, layOutStreet } from "../../../agent/demo/street/setup.ts";
 import { DEFAULT_STREET } from "../../../agent/demo/street/street.ts";
 import { LedgerService } from "../../../agent/services/ledger/ledger.ts";
@@ -16,7 +15,7 @@ import { DEPENDENCIES } from "../../rigs/chaos/simulatedMeters.ts";
 import { memoryOutbox } from "../../support/fakes/memoryOutbox.ts";
 import { memberNamed } from "../../support/ledger/chainBuilder.ts";
 import { streetAt } from "../../support/storage/streetAt.ts";
-import { commitNext, INTERVALS_A_DAY, loadStreetKeys } from "./streetBlocks.ts";
+import { commitNext, INTERVALS_A_DAY, loadStreetKeys, type Variation } from "./streetBlocks.ts";
 
 export const GATEWAY = "dep1";
 export const INTERVAL_MS = 900_000;
@@ -54,14 +53,13 @@ export async function layOutAged(
 /**
  * Commits blocks up to an interval, prunes as the agent does, and stops cleanly.
  * @param beforeStop This is called while the files are as a power cut would leave them.
- * @param wanted A transaction of the GridAdmin for each of the blocks.
  */
 export async function writeUntil(
   street: string,
   until: number,
   tell: (line: string) => void,
   beforeStop: () => Promise<void> = async () => {},
-  wanted?: TransactionContent,
+  variation: Variation = {},
 ): Promise<void> {
   const directory = join(street, GATEWAY);
   const context = await streetAt(directory);
@@ -74,7 +72,7 @@ export async function writeUntil(
     const ledger = new LedgerService({ context, store, self: enrolled.id, logger, outbox: memoryOutbox() });
     await ledger.start();
     while (ledger.state.nextInterval < until) {
-      await commitNext(ledger, keys, wanted);
+      await commitNext(ledger, keys, variation);
       const { state } = ledger;
       if (state.height % INTERVALS_A_DAY === 0)
         await pruneOldest({ context, store, statements, enrolled }, state);

@@ -3,14 +3,12 @@ import type { BidRequest } from "../../../agent/api/bids.ts";
 import type { Policy, SignedPolicy } from "../../../agent/core/membership/policy.ts";
 import { type IntervalIndex, intervalIndex, microCoins } from "../../../agent/core/units.ts";
 import { signPolicy, testPolicy, testStep } from "../../support/ledger/testPolicy.ts";
+import type { Flow } from "../../support/streets/tradingStreet.ts";
 import { drawFor } from "../sim/draw.ts";
 import { homeNames, INTERVALS_BEFORE, INTERVALS_PER_DAY, type StreetPlan } from "./plan.ts";
 
 /** A buyer spends about 55,000 µcoin in an interval, so it reaches this credit limit in the second half of a run. */
 const LOW_CREDIT_PER_INTERVAL = 35_000n;
-
-/** The energy of one home in one interval. */
-export type Flow = { readonly generatedWh: number; readonly consumedWh: number };
 
 /** Returns each home's flows, by interval. The first home that is not balanced sells, and the second buys. */
 export function flowsOf({ seed, homes, intervals, balancedHome }: StreetPlan) {

@@ -7,9 +7,10 @@ import type { Totals } from "../../../agent/core/ledger/state/memberState.ts";
 import { readWire } from "../../../agent/core/wire/envelope.ts";
 import { QUARTER_MS } from "../../support/base/quarterMs.ts";
 import type { Hop } from "../../support/fakes/memoryTransport.ts";
+import { type TradingOptions, TradingStreet } from "../../support/streets/tradingStreet.ts";
+import { bidsOf, flowsOf, policyOf } from "./market.ts";
 import { conductOf, misbehavingTransport } from "./misbehaviour.ts";
 import { homeNames, type Plan, type Standstill, type StreetPlan } from "./plan.ts";
-import { TradingStreet } from "./tradingStreet.ts";
 
 /** A street that has not caught up after this time is stalled. */
 const STALLED_MS = 6 * 3_600_000;
@@ -58,7 +59,7 @@ export async function runWithoutStandstill(
   plan: StreetPlan,
   powerCuts: readonly PowerCut[] = [],
 ): Promise<Books> {
-  const trading = new TradingStreet(plan);
+  const trading = new TradingStreet(optionsOf(plan));
   await trading.start();
 
   for (const { home, interval } of powerCuts) {
@@ -93,7 +94,8 @@ class StandstillRun {
     this.#plan = street;
     this.#standstill = standstill;
     this.#honest = homeNames(street.homes).filter((name) => name !== misbehaving?.home);
-    this.#trading = new TradingStreet(street, {
+    this.#trading = new TradingStreet({
+      ...optionsOf(street),
       wrapTransport: (name, transport, memoryStreet) =>
         name === misbehaving?.home
           ? misbehavingTransport(transport, memoryStreet, misbehaving.kind, () => this.#hasBegun)
@@ -135,7 +137,7 @@ class StandstillRun {
     const recalls = recallsAbove(trading, witness, oldHeight).filter(
       ({ block }) => this.#standstill.misbehaving === null || oldHeight + block <= caughtUpHeight,
     );
-    const faults = faultsOf(trading);
+    const faults = trading.faults();
     return {
       books: booksOf(trading),
       delayMs,
@@ -250,6 +252,19 @@ class StandstillRun {
   }
 }
 
+function optionsOf(plan: StreetPlan): TradingOptions {
+  const flows = flowsOf(plan);
+  return {
+    gateways: plan.homes,
+    mode: "grid-tied",
+    intervalMs: QUARTER_MS,
+    termMax: plan.termMax,
+    policiesFrom: (first) => [policyOf(plan, first)],
+    flowOf: (name, interval) => flows.get(name)![interval],
+    bidsFrom: (first) => bidsOf(plan, first),
+  };
+}
+
 async function restart(trading: TradingStreet, home: string): Promise<void> {
   trading.street.cutPower(home);
   await trading.runTo(trading.nowMs + RESTART_MS);
@@ -286,19 +301,6 @@ function recallsAbove(trading: TradingStreet, witness: string, lastHeight: numbe
       const recalled = place > 0 ? order.slice(0, place) : order;
       return recalled.map((id) => ({ home: nameOf(trading, id), block: height - lastHeight }));
     });
-}
-
-function faultsOf({ street }: TradingStreet): readonly string[] {
-  const hashes = new Map<number, string>();
-  const faults: string[] = [];
-  for (const gateway of street.gateways) {
-    for (const error of gateway.faults) faults.push(`${gateway.name} ended with ${error}`);
-    for (const { height, blockHash } of gateway.storeDisk.blocks) {
-      if ((hashes.get(height) ?? blockHash) !== blockHash) faults.push(`the chain forks at height ${height}`);
-      hashes.set(height, blockHash);
-    }
-  }
-  return faults;
 }
 
 function nameOf({ street }: TradingStreet, account: string): string {

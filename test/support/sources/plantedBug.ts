@@ -49,6 +49,8 @@ export async function bundleModule(
     bundle: true,
     format: "esm",
     platform: "node",
+    // Bundled CommonJS libraries load Node's own modules with `require`.
+    banner: { js: 'const require = process.getBuiltinModule("node:module").createRequire(import.meta.url);' },
     logLevel: "silent",
     plugins: [...plugins],
   });

@@ -1,16 +1,35 @@
 /** A street of real services in which the planned power flows, and whose clock can skip idle time. */
+import type { BidRequest } from "../../../agent/api/bids.ts";
 import { graceMs } from "../../../agent/core/consensus/timing.ts";
 import { readHeader } from "../../../agent/core/ledger/blocks/header.ts";
 import { type LedgerState, readState } from "../../../agent/core/ledger/state/state.ts";
+import type { IntervalIndex } from "../../../agent/core/units.ts";
 import type { LedgerStore } from "../../../agent/ports/ledgerStore.ts";
-import { QUARTER_MS } from "../../support/base/quarterMs.ts";
-import type { Hop } from "../../support/fakes/memoryTransport.ts";
-import { MemoryStreet, type StreetGateway, type StreetOptions } from "../../support/streets/memoryStreet.ts";
-import { bidsOf, flowsOf, policyOf } from "./market.ts";
-import type { StreetPlan } from "./plan.ts";
+import type { Hop } from "../fakes/memoryTransport.ts";
+import { MemoryStreet, type StreetGateway, type StreetOptions } from "./memoryStreet.ts";
+
+/** The energy of one home in one interval. */
+export type Flow = { readonly generatedWh: number; readonly consumedWh: number };
+
+/** A street, and what its homes do. */
+export type TradingOptions = StreetOptions & {
+  readonly intervalMs: number;
+  /** True if the clock also skips most of the time in which a street waits for an absent home. */
+  readonly skipsWaits?: boolean;
+  /** Returns a home's energy in an interval. It is called once, in the middle of that interval. */
+  readonly flowOf: (name: string, interval: number) => Flow | undefined;
+  /** Returns the bids that the homes place in the first interval. */
+  readonly bidsFrom: (first: IntervalIndex) => readonly (readonly [string, BidRequest])[];
+};
 
 /** The clock runs normally for this long on both sides of an interval boundary, while the meters are read. */
 const AROUND_BOUNDARY_MS = 600;
+/** A block is awaited for this long, which is more than the wait after a standstill. */
+const BLOCK_WAIT_MS = 900_000;
+/** With `skipsWaits`, the clock runs normally for the first rounds of a block. It then alternately leaps and runs. */
+const FIRST_ROUNDS_MS = 10_000;
+const WAIT_LEAP_MS = 20_000;
+const WAIT_STEP_MS = 1_000;
 
 /** Owns the gateways. All its times count from the start of the street's first interval. */
 export class TradingStreet {
@@ -19,7 +38,8 @@ export class TradingStreet {
   readonly log: string[] = [];
   /** The encoded state after each block, by height. */
   readonly #states = new Map<number, Uint8Array>();
-  readonly #plan: StreetPlan;
+  readonly #options: TradingOptions;
+  readonly #intervalMs: number;
   readonly #startMs: number;
   /** The number of intervals that each gateway has settled. */
   readonly #settled = new Map<string, number>();
@@ -28,18 +48,11 @@ export class TradingStreet {
   /** Is called before a gateway sends a gossip message of its own. */
   onPublish: (hop: Hop) => void = () => {};
 
-  constructor(plan: StreetPlan, options: Pick<StreetOptions, "wrapTransport"> = {}) {
-    this.#plan = plan;
-    this.street = new MemoryStreet({
-      ...options,
-      gateways: plan.homes,
-      mode: "grid-tied",
-      intervalMs: QUARTER_MS,
-      termMax: plan.termMax,
-      policiesFrom: (first) => [policyOf(plan, first)],
-      wrapStore: (name, store) => this.#observed(name, store),
-    });
-    this.#startMs = this.street.genesis.body.firstInterval * QUARTER_MS;
+  constructor(options: TradingOptions) {
+    this.#options = options;
+    this.#intervalMs = options.intervalMs;
+    this.street = new MemoryStreet({ ...options, wrapStore: (name, store) => this.#observed(name, store) });
+    this.#startMs = this.street.genesis.body.firstInterval * this.#intervalMs;
     for (const gateway of this.street.gateways) this.#followLog(gateway);
   }
 
@@ -52,10 +65,10 @@ export class TradingStreet {
     const { street } = this;
     street.hub.dropWhere((hop) => this.#isDuplicate(hop));
     await street.start();
-    this.#scheduleFlows();
+    this.#scheduleFlow(0);
 
-    await this.skipTo(QUARTER_MS / 4);
-    for (const [name, bid] of bidsOf(this.#plan, street.genesis.body.firstInterval)) {
+    await this.skipTo(this.#intervalMs / 4);
+    for (const [name, bid] of this.#options.bidsFrom(street.genesis.body.firstInterval)) {
       const placed = await street.gateway(name).agent.bids.placeBid(bid);
       if (placed.kind !== "accept") throw new Error(`the bid of ${name} was refused with ${placed.code}`);
     }
@@ -68,7 +81,7 @@ export class TradingStreet {
 
   /** Returns true if these gateways have settled every interval whose grace period has ended. */
   haveCaughtUp(names: readonly string[]): boolean {
-    return this.settledBy(names) >= Math.floor((this.nowMs - graceMs(QUARTER_MS)) / QUARTER_MS);
+    return this.settledBy(names) >= Math.floor((this.nowMs - graceMs(this.#intervalMs)) / this.#intervalMs);
   }
 
   /** The height of the newest block on any gateway. */
@@ -83,6 +96,21 @@ export class TradingStreet {
     return read.value;
   }
 
+  /** Lists the agents that ended with an error, and the heights at which the chains differ. */
+  faults(): readonly string[] {
+    const hashes = new Map<number, string>();
+    const faults: string[] = [];
+    for (const gateway of this.street.gateways) {
+      for (const error of gateway.faults) faults.push(`${gateway.name} ended with ${error}`);
+      for (const { height, blockHash } of gateway.storeDisk.blocks) {
+        if ((hashes.get(height) ?? blockHash) !== blockHash)
+          faults.push(`the chain forks at height ${height}`);
+        hashes.set(height, blockHash);
+      }
+    }
+    return faults;
+  }
+
   /** Lets time pass with every timer on time, until `toMs` or until `isDone` returns true. */
   async runTo(toMs: number, isDone = () => false): Promise<void> {
     if (toMs > this.nowMs && !isDone()) await this.street.clock.advance(toMs - this.nowMs, isDone);
@@ -94,37 +122,53 @@ export class TradingStreet {
    */
   async skipTo(toMs: number, settling = this.street.gateways.map(({ name }) => name)): Promise<void> {
     const leapTo = (atMs: number) => this.street.clock.leapTo(this.#startMs + Math.min(toMs, atMs));
+    const runTo = (atMs: number, isDone?: () => boolean) => this.runTo(Math.min(toMs, atMs), isDone);
     while (this.nowMs < toMs) {
-      const boundaryMs = Math.floor(this.nowMs / QUARTER_MS) * QUARTER_MS;
-      const nextMs = boundaryMs + QUARTER_MS;
-      await this.runTo(Math.min(toMs, boundaryMs + AROUND_BOUNDARY_MS));
+      const { lastMs, nextMs } = this.#meterTimes();
+      await runTo(Math.min(nextMs, lastMs + AROUND_BOUNDARY_MS));
 
-      if (settling.length > 0) {
-        leapTo(boundaryMs + graceMs(QUARTER_MS));
-        await this.runTo(Math.min(toMs, nextMs), () => this.haveCaughtUp(settling));
+      const cutOffMs =
+        Math.floor(this.nowMs / this.#intervalMs) * this.#intervalMs + graceMs(this.#intervalMs);
+      if (settling.length > 0 && cutOffMs < nextMs) {
+        leapTo(cutOffMs);
+        await this.#awaitBlocks(Math.min(toMs, nextMs, this.nowMs + BLOCK_WAIT_MS), settling);
       }
 
       leapTo(nextMs - AROUND_BOUNDARY_MS);
-      await this.runTo(Math.min(toMs, nextMs));
+      await runTo(nextMs);
     }
     await this.street.clock.advance(0);
   }
 
+  async #awaitBlocks(untilMs: number, settling: readonly string[]): Promise<void> {
+    const isDone = () => this.haveCaughtUp(settling);
+    if (this.#options.skipsWaits !== true) return this.runTo(untilMs, isDone);
+
+    await this.runTo(Math.min(untilMs, this.nowMs + FIRST_ROUNDS_MS), isDone);
+    while (this.nowMs < untilMs && !isDone()) {
+      this.street.clock.leapTo(this.#startMs + Math.min(untilMs, this.nowMs + WAIT_LEAP_MS));
+      await this.runTo(Math.min(untilMs, this.nowMs + WAIT_STEP_MS), isDone);
+    }
+  }
+
+  /** Returns the last and the next time at which the street's clock or a wrong clock shows an interval boundary. */
+  #meterTimes(): { readonly lastMs: number; readonly nextMs: number } {
+    const lastOfEach = [0, ...Object.values(this.#options.clockAheadMs ?? {})].map(
+      (aheadMs) => Math.floor((this.nowMs + aheadMs) / this.#intervalMs) * this.#intervalMs - aheadMs,
+    );
+    return { lastMs: Math.max(...lastOfEach), nextMs: Math.min(...lastOfEach) + this.#intervalMs };
+  }
+
   /** The meters count an interval's energy in its middle, whether or not their gateway runs. */
-  #scheduleFlows(): void {
-    const flows = flowsOf(this.#plan);
-    const schedule = (interval: number) => {
-      if (interval >= this.#plan.intervals) return;
-      this.street.clock.after((interval + 0.5) * QUARTER_MS - this.nowMs, () => {
-        for (const { name, generation, consumption } of this.street.gateways) {
-          const { generatedWh, consumedWh } = flows.get(name)![interval]!;
-          generation.add(generatedWh);
-          consumption.add(consumedWh);
-        }
-        schedule(interval + 1);
-      });
-    };
-    schedule(0);
+  #scheduleFlow(interval: number): void {
+    this.street.clock.after(Math.max(0, (interval + 0.5) * this.#intervalMs - this.nowMs), () => {
+      for (const { name, generation, consumption } of this.street.gateways) {
+        const flow = this.#options.flowOf(name, interval);
+        generation.add(flow?.generatedWh ?? 0);
+        consumption.add(flow?.consumedWh ?? 0);
+      }
+      this.#scheduleFlow(interval + 1);
+    });
   }
 
   /** The hub forwards each message over every link. Delivering it only once to each gateway saves most of the work. */
@@ -143,7 +187,7 @@ export class TradingStreet {
 
   #followLog({ name, log }: StreetGateway): void {
     const note = (event: string, fields = {}) => {
-      const time = `${Math.floor(this.nowMs / QUARTER_MS)}+${((this.nowMs % QUARTER_MS) / 1_000).toFixed(3)}`;
+      const time = `${Math.floor(this.nowMs / this.#intervalMs)}+${((this.nowMs % this.#intervalMs) / 1_000).toFixed(3)}`;
       this.log.push(`${time} ${name} ${event} ${JSON.stringify(fields)}`);
     };
     Object.assign(log, { debug: () => {}, info: note, warn: note });
