@@ -7,6 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import { EdsoProcess } from "../support/processes/edsoProcess.ts";
 import { type IdleClock, withIdleClock } from "../support/processes/idleClock.ts";
+import type { OwnNetwork } from "../support/processes/ownNetwork.ts";
 import { clockFrom } from "./commandsOn.ts";
 import type { StoredStreet } from "./storedStreet.ts";
 
@@ -21,7 +22,7 @@ export type StoredGateway = {
   readonly process: EdsoProcess;
   readonly line: SimulatedLine;
   /** Starts another process of this gateway on the same clock. */
-  readonly startWith: (program: string) => EdsoProcess;
+  readonly startWith: (program: string, network?: OwnNetwork) => EdsoProcess;
 };
 
 type StartOptions = {
@@ -59,8 +60,10 @@ export async function startGateways(
   return households.map(({ name, line }) => {
     const directory = street.directoryOf(name);
     const args = ["start", "--config", join(directory, "edso.yaml")];
-    const startWith = (bundle: string) =>
-      new EdsoProcess(args, { command: [process.execPath, ...options, bundle], settings, ...logging });
+    const startWith = (bundle: string, network?: OwnNetwork) => {
+      const command = [process.execPath, ...options, bundle];
+      return new EdsoProcess(args, { command: network?.inside(command) ?? command, settings, ...logging });
+    };
     const child = startWith(typeof program === "string" ? program : program(name));
     return { name, directory, socket: join(directory, "agent.sock"), process: child, line, startWith };
   });

@@ -21,6 +21,7 @@ import {
 import { type StoredStreet, unpackStreet } from "../../released/storedStreet.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import type { IdleClock } from "../../support/processes/idleClock.ts";
+import type { OwnNetwork } from "../../support/processes/ownNetwork.ts";
 
 /** The time limit for one step. Twenty intervals take 100 s. */
 const PATIENCE_MS = 240_000;
@@ -53,6 +54,13 @@ export class MixedStreet {
     await stopAgent(gateway);
     await whileStopped?.();
     this.#gateways.set(name, { ...gateway, process: gateway.startWith(program) });
+  }
+
+  /** Restarts a gateway in a network without neighbours. {@link install} brings it back. */
+  async isolate(name: string, program: string, network: OwnNetwork): Promise<void> {
+    const gateway = this.#gateways.get(name)!;
+    await stopAgent(gateway);
+    this.#gateways.set(name, { ...gateway, process: gateway.startWith(program, network) });
   }
 
   /** Stops a gateway and tries to start it with a program. Returns how that ended, and the files that it changed. */

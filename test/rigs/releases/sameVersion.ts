@@ -4,6 +4,7 @@ import type { StreetInfoView } from "../../../agent/api/streetInfo.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { type MixedStreet, WITNESS, withMixedStreet } from "./mixedStreet.ts";
+import { surviveOutage } from "./outage.ts";
 import { ALL, agree, LAST, updateTo, upgradeByCommand } from "./steps.ts";
 
 /** The folder of test/released with a street that has imported a bank file, and whose gateways all run. */
@@ -12,7 +13,11 @@ const STORED_STREET = "c8f0e240";
 const MOST_SWAPS = 2;
 
 /** Runs two gateways on each program until all four agree on `blocks` new blocks and both programs have proposed. */
-export function runSameVersion(earlier: string, today: string, blocks: number): Promise<void> {
+export function runSameVersion(
+  earlier: string,
+  today: string,
+  { blocks, hasOutages }: { readonly blocks: number; readonly hasOutages: boolean },
+): Promise<void> {
   console.log("== two gateways run the previous release, and two run this build");
   const programs = new Map<string, string>(
     ALL.map((name) => [name, name === "dep3" || name === LAST ? earlier : today]),
@@ -23,6 +28,7 @@ export function runSameVersion(earlier: string, today: string, blocks: number): 
     await repeatImport(street);
     await upgradeByCommand(street, "grid-admin");
     await recordPayments(street, programs);
+    if (hasOutages) for (const name of ["dep2", LAST]) await surviveOutage(street, name, programs.get(name)!);
     for (let swaps = 0; ; swaps += 1) {
       for (const [name, count] of await proposersOf(street, await agree(street, blocks))) {
         console.log(`${name} proposed ${count} of them with ${programs.get(name)}`);
@@ -34,7 +40,13 @@ export function runSameVersion(earlier: string, today: string, blocks: number): 
       await giveOfficeTo(street, programs, wanted, wanted === today ? earlier : today);
     }
   };
-  return withMixedStreet((name) => programs.get(name)!, today, use, STORED_STREET);
+  return withMixedStreet(
+    (name) => programs.get(name)!,
+    today,
+    use,
+    STORED_STREET,
+    hasOutages ? "dep2" : undefined,
+  );
 }
 
 /** Records a payment with each build's command on each build's agent, and checks that each takes effect once. */
