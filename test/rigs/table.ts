@@ -151,6 +151,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("random --seeds 5"),
   },
   {
+    name: "twin",
+    description: "compares the bills of simulated streets with and without outages, and counts every Wh",
+    module: "rigs/twin/run.ts",
+    needs: [],
+    short: run("--seed 3 --days 10"),
+  },
+  {
     name: "standstill-gateways",
     description:
       "measures how four real gateways catch up after a standstill, also beside the previous release",
@@ -434,6 +441,14 @@ export const RIGS: readonly RigRow[] = [
     module: "bench/catchUp.ts",
     needs: [],
     short: run("5"),
+  },
+  {
+    name: "bench-late-month",
+    description: "measures the final settlement of a month whose readings all arrive late",
+    module: "bench/lateMonth.ts",
+    needs: ["root", "ip"],
+    hasOwnNetwork: true,
+    short: run("--members 4 --days 5 --late-homes 2 --ignore-timing"),
   },
   {
     name: "bench-operator-files",

@@ -18,7 +18,7 @@ const READS_OPTIONS = /\b(runRig|optionsOrExit)\(\{/;
 const NOT_RIGS = [
   /^test\/rigs\/main\.ts$/,
   // A rig starts these as child processes, or bundles them.
-  /^test\/rigs\/(campaign|corruption|sim)\/worker\.ts$/,
+  /^test\/rigs\/(campaign|corruption|sim|twin)\/worker\.ts$/,
   /^test\/rigs\/(corruption\/probe|homes\/flood|powercut\/(checker|device))\.ts$/,
   /^test\/bench\/(relayProcess|targets\/(homeMain|computed\/main))\.ts$/,
   // The simulator's bundle has these in place of the product's modules.

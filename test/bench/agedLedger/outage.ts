@@ -1,5 +1,5 @@
 /** Keeps some homes' readings out of the blocks for a month, and then delivers them as fast as blocks can take them. */
-import { MAX_LATE_PER_BLOCK } from "../../../agent/core/ledger/settlement/lateSection.ts";
+import { byMemberAndTime, MAX_LATE_PER_BLOCK } from "../../../agent/core/ledger/settlement/lateSection.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { SignedReading } from "../../../agent/core/metering/reading.ts";
 
@@ -34,7 +34,7 @@ export class Outage {
     for (const signed of own) this.#newest.set(signed.reading.member, signed);
 
     if (interval >= this.#returnsAt)
-      return { timely: readings, late: this.#waiting.splice(0, MAX_LATE_PER_BLOCK) };
+      return { timely: readings, late: this.#waiting.splice(0, MAX_LATE_PER_BLOCK).sort(byMemberAndTime) };
     if (interval < this.#from) return { timely: readings, late: [] };
     this.#waiting.push(...own);
     return { timely: readings.filter((signed) => !own.includes(signed)), late: [] };

@@ -31,7 +31,8 @@ const TMPFS = 0x01021994;
 process.exitCode = await runRig({
   name: "small-computer",
   usage: `npm run rig -- small-computer [--only street|site] [--members 20] [--flats 60] [--days 365]
-                              [--system-mib 100] [--ignore-timing]
+                              [--late-homes 0] [--system-mib 100] [--ignore-timing]
+--late-homes is the number of homes in the street whose readings of the last month have only just arrived.
 --system-mib is the part of the ${TOTAL_MIB} MiB that is left to the operating system.`,
   read: readOptions,
   run: async (options) => {
@@ -53,7 +54,9 @@ process.exitCode = await runRig({
         ),
       );
     if (only !== "site")
-      await run(`A gateway in a street of ${members}`, (place) => prepareStreet(place, members));
+      await run(`A gateway in a street of ${members}`, (place) =>
+        prepareStreet(place, members, options.lateHomes),
+      );
     if (only !== "street") await run(`A site of ${flats} flats`, (place) => prepareSite(place, flats));
     const failed = checks.filter(([holds]) => !holds).length;
     return { passed: checks.length - failed, failed };
@@ -65,6 +68,7 @@ function readOptions(args: readonly string[]) {
     members: valueFlag(20),
     flats: valueFlag(60),
     days: valueFlag(365),
+    "late-homes": valueFlag(0),
     "system-mib": valueFlag(100),
   };
   const { values } = parseFlags({
@@ -73,7 +77,8 @@ function readOptions(args: readonly string[]) {
   });
   return {
     only: values.only === undefined ? null : oneOf("only", values.only, ["street", "site"]),
-    members: whole("members", values.members, 2, 50),
+    members: whole("members", values.members, 2, 60),
+    lateHomes: whole("late-homes", values["late-homes"], 0, 59),
     flats: whole("flats", values.flats, 2, 60),
     days: whole("days", values.days, 2, 365),
     limitMiB: TOTAL_MIB - whole("system-mib", values["system-mib"], 0, 400),

@@ -57,11 +57,12 @@ const FLOAT_STEPS = 2n ** 23n;
 export async function prepareStreet(
   { root, passphraseFile, days }: Place,
   members: number,
+  lateHomes: number,
 ): Promise<Scenario> {
   const street = join(root, "street");
   // Before protocol version 6, the payments of the bank file would need more blocks than the rig waits for.
   await withAgedGateway(
-    { days, members, protocolVersion: NEWEST_PROTOCOL_VERSION },
+    { days, members, lateHomes, protocolVersion: NEWEST_PROTOCOL_VERSION },
     console.error,
     ({ stopped }) => cp(dirname(stopped), street, { recursive: true }),
   );

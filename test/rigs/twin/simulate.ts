@@ -200,21 +200,22 @@ class StreetRun {
     if (hold?.kind !== "holds-back") return transport;
 
     const context = () => this.#trading.street.context;
-    const isHeld = ({ member, interval }: { member: string; interval: number }) =>
-      this.#active.has(hold) &&
-      context().roster.byId.get(member)?.name === home &&
-      hold.intervals.includes(interval - context().genesis.firstInterval);
+    const isHeld = (bytes: Uint8Array) => {
+      const { roster, voters, genesis } = context();
+      const read = readWire("readings", bytes, roster.chainId, () => voters.voters);
+      if (!this.#active.has(hold) || read.kind !== "accept" || read.value.kind !== "reading") return false;
+      const { member, interval } = read.value.signed.reading;
+      return (
+        roster.byId.get(member)?.name === home && hold.intervals.includes(interval - genesis.firstInterval)
+      );
+    };
     const quiet = wrappedTransport(transport, {
-      publish: async (channel, bytes) => {
-        const read = readWire(channel, bytes, context().roster.chainId, () => context().voters.voters);
-        const isOwn =
-          read.kind === "accept" && read.value.kind === "reading" && isHeld(read.value.signed.reading);
-        return isOwn ? 1 : transport.publish(channel, bytes);
-      },
+      publish: async (channel, bytes) =>
+        channel === "readings" && isHeld(bytes) ? 1 : transport.publish(channel, bytes),
     });
     return lyingPeer(quiet, context, (answer) => ({
       ...answer,
-      readings: answer.readings.filter(({ reading }) => !isHeld(reading)),
+      readings: answer.readings.filter((bytes) => !isHeld(bytes)),
     }));
   }
 
@@ -293,7 +294,7 @@ class StreetRun {
       bills: byHome((home) => this.#bills.filter(({ account }) => account === accountOf(home))),
       totals: byHome((_, id) => members.get(id)!.totals),
       trueFlows: this.#trueFlows,
-      faults: [...this.#faults, ...trading.faults()],
+      faults: [...new Set([...this.#faults, ...trading.faults()])],
       log: trading.log,
     };
   }

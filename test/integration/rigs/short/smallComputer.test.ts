@@ -1,10 +1,10 @@
-/** A short run of the rig that works within a small computer's memory. */
+/** Short runs of the rigs that work within a small computer's memory. */
 import { controlGroupsLack } from "../../../rigs/smallComputer/controlGroups.ts";
 import { leaveOut } from "../../../support/runner/leaveOut.ts";
 import { testShortRuns } from "./shortRuns.ts";
 
 const lack = controlGroupsLack();
-if (lack !== null) leaveOut("the small-computer rig", lack);
+if (lack !== null) leaveOut("the rigs of a small computer", lack);
 else
   testShortRuns([
     {
@@ -16,5 +16,10 @@ else
         /^A site/m,
         /^\d+ passed, 0 failed$/m,
       ],
+    },
+    {
+      rig: "bench-late-month",
+      does: "settles the late readings and bills them within the limit",
+      prints: [/ times the CPU time of edso ledger verify /, /^ok +the agent and a run of bills fit /m],
     },
   ]);
