@@ -15,7 +15,7 @@ import { type CatchUpTerms, type CatchUpToSign, catchUpOf } from "./pendingCatch
 import type { Reading } from "./reading.ts";
 
 /** The most gaps that late readings may bring about. The others are left for new gaps, which can arise meanwhile. */
-export const SAFE_GAPS = MAX_GAPS - 4;
+const SAFE_GAPS = MAX_GAPS - 4;
 
 /** What decides whether a gap may be split. */
 export type OrderTerms = {

@@ -11,7 +11,17 @@ import { framesHashOf } from "./intervalContent.ts";
 import { catchUpOf } from "./pendingCatchUps.ts";
 import type { CountedBoundary } from "./periodicCounters.ts";
 import type { Measured } from "./reading.ts";
-import type { BoundaryTerms } from "./statedBoundary.ts";
+import type { BoundaryTerms, Counters } from "./statedBoundary.ts";
+
+/**
+ * Returns a gap that still lasts as if it ended with the meters' current counters, so that its baseline can be stated
+ * early. A gap that may still end with the baseline's own interval is returned unchanged.
+ */
+export function withCurrentEnd(gap: Gap, { boundary, registers }: CountedBoundary, counters: Counters): Gap {
+  if (gap.after !== null || gap.to === boundary) return gap;
+  const current = registers.map((_, meter) => counters[meter]?.registers ?? []);
+  return { ...gap, after: { registers: current, carry: wh(0n) } };
+}
 
 /**
  * Returns the reading for the interval that begins at `baseline`. If the gap ends with that interval, the reading

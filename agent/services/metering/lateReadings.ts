@@ -15,7 +15,7 @@ import { type Coverage, type Gap, gapAround, isSwapped } from "../../core/meteri
 import { intervalAt } from "../../core/metering/interval.ts";
 import { firstToSplit, lateOrder } from "../../core/metering/lateOrder.ts";
 import { catchUpAcrossReset, gapsBeforeResets } from "../../core/metering/lateSwap.ts";
-import { openingReading } from "../../core/metering/openingReading.ts";
+import { openingReading, withCurrentEnd } from "../../core/metering/openingReading.ts";
 import { pendingCatchUps } from "../../core/metering/pendingCatchUps.ts";
 import type { Stated } from "../../core/metering/piece.ts";
 import type { Reading, SignedReading } from "../../core/metering/reading.ts";
@@ -45,7 +45,9 @@ export type LateReadingsModules = {
   /** Holds the swaps that are not yet in a block. */
   readonly transactionOutbox?: Pick<Outbox, "pending">;
   /** Returns the service that knows a member's registers at boundaries that no reading states. */
-  readonly meteringOf?: (member: MemberId) => Pick<MeteringService, "countedBoundary" | "resets"> | undefined;
+  readonly meteringOf?: (
+    member: MemberId,
+  ) => Pick<MeteringService, "countedBoundary" | "resets" | "counterHistory"> | undefined;
   readonly storedBaselineOf?: (member: RosterMember) => OwnBaseline | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -215,7 +217,7 @@ export class LateReadings {
 
   /** Returns the reading that states a member's stored baseline, once it is due. Deletes a baseline that has no use. */
   #opening(member: RosterMember, state: LedgerState, awaitingSwap: readonly Gap[]): readonly Stated[] {
-    const { context, readingsOf, storedBaselineOf } = this.#modules;
+    const { context, readingsOf, storedBaselineOf, meteringOf } = this.#modules;
     const stored = storedBaselineOf?.(member);
     const baseline = stored?.get();
     if (!stored || !baseline || baseline.boundary >= state.nextInterval) return [];
@@ -227,7 +229,19 @@ export class LateReadings {
       return [];
     }
     if (awaitingSwap.includes(gap) || isSwapped(gap, interval)) return [];
-    const content = openingReading(baseline, gap, member, termsAt(interval, context.genesis, state, member));
+
+    // A waiting reading gives the gap its real end, and a reset gives it none.
+    const isLasting =
+      gap.to === state.nextInterval - 1 &&
+      !pending().some(({ reading }) => reading.interval > interval && reading.interval <= gap.to);
+    const counters = meteringOf?.(member.id)?.counterHistory().counters ?? [];
+    const ended = isLasting ? withCurrentEnd(gap, baseline, counters) : gap;
+    const content = openingReading(
+      baseline,
+      ended,
+      member,
+      termsAt(interval, context.genesis, state, member),
+    );
     return content === null ? [] : [{ interval, content }];
   }
 }

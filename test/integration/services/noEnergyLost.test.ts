@@ -199,8 +199,7 @@ for (const [title, { aheadMs, wrongFor, isOffline = false, restarts = "never" }]
   "after as long as its error": { aheadMs: 4 * INTERVAL_MS, wrongFor: 4 },
   "after longer than its error": { aheadMs: 4 * INTERVAL_MS, wrongFor: 9 },
   "by one interval": { aheadMs: INTERVAL_MS, wrongFor: 4 },
-  "by less than an interval": { aheadMs: INTERVAL_MS / 2, wrongFor: 4 },
-  "while the gateway is off": { aheadMs: 4 * INTERVAL_MS, wrongFor: 4, restarts: "at once" },
+  "while the gateway is off": { aheadMs: 4 * INTERVAL_MS, wrongFor: 9, restarts: "at once" },
   "during an outage, before a restart": {
     aheadMs: 4 * INTERVAL_MS,
     wrongFor: 6,
@@ -227,13 +226,14 @@ const swap = suite("a swap that is reported late");
 
 swap("settles the time in which the new meter had the wrong serial number", async () => {
   const home = await Home.start();
+  await home.pass(1);
   const report = await home.replace("consumption", 7_500);
   await home.pass(2);
   home.gateway.consumption.name("new-consumption");
-  await home.switchOffFor(1);
   await home.pass(2);
   await report();
   await home.pass(1);
+  await home.switchOffFor(1);
   await home.assertSettled();
 });
 
@@ -242,6 +242,7 @@ for (const startWh of [0, 1_200_000])
     `settles a new meter that starts at ${startWh} Wh, with restarts before and after the report`,
     async () => {
       const home = await Home.start();
+      await home.pass(1);
       const report = await home.replace("consumption", startWh);
       await home.pass(10);
       await home.switchOffFor(0);

@@ -60,7 +60,7 @@ export async function startGateway(parts: RunParts) {
   const copy = new LedgerCopy(parts.context, parts.disk.state);
   const modules = modulesOf(parts, copy);
   const metering = createMetering(modules, modules.enrolled);
-  const late = new LateReadings(modules);
+  const late = new LateReadings({ ...modules, meteringOf: () => metering });
   const own = new OwnTransactions({ ...modules, outbox: modules.transactionOutbox });
   const acting = { ...modules, own, lastSamples: () => metering.lastSamples() };
   const curtailment = new CurtailmentService(acting);
