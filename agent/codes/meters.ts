@@ -64,7 +64,7 @@ export const METERS = {
   METER_OTHER: { exit: 65, what: "a different meter is responding in place of the enrolled one, so its readings are not signed", next: "connect the enrolled meter, or register the replacement with `edso meter swap`" },
   METER_OTHER_MASTER: { exit: 69, what: "another master is querying a meter's bus, so responses can be lost or confused", next: "disconnect the inverter or the other client, read the meter through the inverter, or install a second meter" },
   METER_PHASE: { exit: 78, what: "one phase of a meter is reversed or has no voltage, so its energy is counted wrongly", next: "check the CT, the wiring and the voltage connection of the named phase" },
-  METER_RESET: { what: "A meter's energy counter restarted from a different value, so the energy around that time is not settled.", next: "if the meter was replaced, run `edso meter swap` before this gateway is restarted" },
+  METER_RESET: { what: "A meter's energy counter restarted from a different value, so the energy around that time is not settled.", next: "if the meter was replaced, run `edso meter swap` within 35 days" },
   METER_REVERSED: { exit: 78, what: "the meter measures in the opposite direction to the one that its role requires", next: "check the meter's role first; if it is right, set `invert` for the meter in the configuration, or reverse its CT or wiring" },
   METER_SCALE: { exit: 65, what: "the meter's measurement does not match the known test load", next: "keep other loads steady and try again; if it still fails, check the CT ratio, the phases and the meter definition" },
   METER_SETTING: { exit: 78, what: "a setting in the meter makes it count wrongly in its role", next: "change the setting that `edso meter read` names, or use another meter" },
