@@ -47,7 +47,7 @@ export type LateReadingsModules = {
   /** Returns the service that knows a member's registers at boundaries that no reading states. */
   readonly meteringOf?: (
     member: MemberId,
-  ) => Pick<MeteringService, "countedBoundary" | "resets" | "counterHistory"> | undefined;
+  ) => Pick<MeteringService, "countedBoundary" | "counterHistory"> | undefined;
   readonly storedBaselineOf?: (member: RosterMember) => OwnBaseline | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -207,11 +207,11 @@ export class LateReadings {
     waiting: readonly Reading[],
   ): readonly Stated[] {
     const { context, meteringOf } = this.#modules;
-    const resets = meteringOf?.(member.id)?.resets() ?? [];
+    const resets = () => meteringOf?.(member.id)?.counterHistory().resets ?? [];
     return gapsBeforeResets(coverage, state.nextInterval)
       .filter(({ from, to }) => !waiting.some(({ interval }) => from <= interval && interval <= to))
       .flatMap((gap) =>
-        catchUpAcrossReset(gap, resets, member, termsAt(gap.to, context.genesis, state, member)),
+        catchUpAcrossReset(gap, resets(), member, termsAt(gap.to, context.genesis, state, member)),
       );
   }
 

@@ -107,11 +107,6 @@ export class MeteringService {
     return this.#counted;
   }
 
-  /** Returns the registers after the recent resets, oldest first. */
-  resets(): readonly CountedBoundary[] {
-    return this.#resets;
-  }
-
   /** Returns true if a sample's registers would be accepted for a reading. Others must not be published. */
   believes(meterIndex: number, sample: MeterSample): boolean {
     const role = this.#modules.meters[meterIndex]?.role;

@@ -371,7 +371,7 @@ export class MeteredStreet {
     const { coverage } = this.state.members.get(member.id)!;
     const limits = termsAt(this.state.nextInterval, this.context.genesis, this.state, member);
     const acrossResets = gapsBeforeResets(coverage, this.state.nextInterval).flatMap((gap) =>
-      catchUpAcrossReset(gap, run.metering.resets(), member, limits),
+      catchUpAcrossReset(gap, run.metering.counterHistory().resets, member, limits),
     );
     for (const span of [
       ...pendingCatchUps(member, coverage, waiting, terms, run.metering.countedBoundary()),
