@@ -1,12 +1,19 @@
 /** Takes the import and export of each metering point from a grid operator's file, for an estimate. */
 import { readInputFile } from "../../files/inputFile.ts";
 import { isTimeZone, LocalTime } from "../../input/localTime.ts";
+import { SeriesFile } from "../../input/series/seriesFile.ts";
 import { usageError } from "../failures/appError.ts";
 import type { OperatorFile } from "../operator/operatorFile.ts";
 import { SCHEMES } from "../operator/schemes/schemes.ts";
 import { type VirtualPoint, virtualPoints } from "../operator/virtualPoints.ts";
 import { counted, EstimateError } from "./estimateError.ts";
-import { type Channel, checkSize, type MeterFile, type ReadOptions } from "./meterData/meterFile.ts";
+import {
+  type Channel,
+  checkSize,
+  METER_DATA,
+  type MeterFile,
+  type ReadOptions,
+} from "./meterData/meterFile.ts";
 import { MAX_FILE_BYTES } from "./meterData/readMeterFile.ts";
 import { listed } from "./meterData/readTable.ts";
 import { resample } from "./meterData/series.ts";
@@ -44,7 +51,7 @@ function meterFileOf(
   time: LocalTime,
 ): Omit<MeterFile, "timeZone"> {
   checkSize(
-    path,
+    new SeriesFile(path, METER_DATA),
     file.series.map(({ edgesMs }) => (edgesMs.at(-1) ?? 0) - (edgesMs[0] ?? 0)),
     intervalMs,
   );

@@ -1,7 +1,7 @@
 /** The arguments and options that tell `edso estimate` which files to read, and how. */
 import { existsSync } from "node:fs";
 import { type Command, Option } from "commander";
-import { EstimateError, quoted } from "../../app/estimate/estimateError.ts";
+import { EstimateError } from "../../app/estimate/estimateError.ts";
 import { UNITS, unitNamed } from "../../app/estimate/meterData/energyValues.ts";
 import type { NamedFile } from "../../app/estimate/meterData/homes.ts";
 import type { NamedColumns } from "../../app/estimate/meterData/layouts.ts";
@@ -10,6 +10,7 @@ import { readMeterFile } from "../../app/estimate/meterData/readMeterFile.ts";
 import { readOperatorMeters } from "../../app/estimate/readOperatorMeters.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { isTimeZone, timeZoneFix } from "../../input/localTime.ts";
+import { quoted } from "../../input/series/seriesFile.ts";
 import { fixedZone, type Zone, zoneNamed } from "../../input/timestamps.ts";
 import { DATE_ORDERS, type DateOrder } from "../../input/valueParsers.ts";
 import { collect } from "../shared/options/values.ts";

@@ -1,9 +1,9 @@
 /** Recognises columns that hold a meter's counter, and converts their readings to the energy between them. */
 import { HOUR_MS } from "../../../core/units.ts";
-import { wordsOf } from "../../../input/tableLabels.ts";
+import { wordsOf } from "../../../input/series/labels.ts";
+import type { Timeline } from "../../../input/series/timeline.ts";
 import { isPower, milliWhOf } from "./energyValues.ts";
 import type { Column } from "./tableRows.ts";
-import type { Timeline } from "./timeline.ts";
 
 /** No home keeps rising above this power, so such values are a counter after a few rows. */
 const LEAST_W = 50_000;

@@ -8,6 +8,7 @@ import { plainHeading } from "../../../input/tableFile.ts";
 import type { DateOrder } from "../../../input/valueParsers.ts";
 import { type Unit, unitInHeading, unitNamed } from "./energyValues.ts";
 import type { Flow } from "./series.ts";
+import { UTILITIES, type Utility } from "./utilities.ts";
 
 /** The columns that the user named, by their headings, a unique part of them, or their positions. */
 export type NamedColumns = {
@@ -34,23 +35,21 @@ export type ValueColumn = Quantity & { readonly at: number; readonly substituteA
 /** The columns in which each row says what its values measure. */
 export type Registers = {
   readonly at: readonly number[];
-  readonly meterAt: number;
   /** Returns null for a register that does not count, and undefined for an unknown one. */
   readonly quantityOf: (cells: readonly string[], column: ValueColumn) => Quantity | null | undefined;
 };
 
-/** A recognised table. Columns are counted from 0, and -1 is a column that the table lacks. */
+/** The columns of a recognised table, as {@link Utility} describes them. They count from 0, and -1 is none. */
 export type Layout = {
-  readonly format: "plain" | "named" | "netz-noe" | "fluvius" | "esb" | "pge";
+  readonly format: "plain" | "named" | Utility["format"];
   readonly timeAt: readonly number[];
   readonly marks: "start" | "end";
   readonly columns: readonly ValueColumn[];
   readonly registers?: Registers;
   readonly timeZone?: string;
   readonly dateOrder?: DateOrder;
-  /** A column that tells whether the utility estimated a value, or whether an empty value means zero. */
+  readonly meterAt?: number;
   readonly statusAt?: number;
-  /** A column that tells whether a row is for electricity or for gas. */
   readonly serviceAt?: number;
   /** A sentence about what the layout assumes. */
   readonly note?: string;
@@ -59,6 +58,7 @@ export type Layout = {
 const PLAIN_COLUMN = /^(.+?)[\s_-]+(used|made|import|export)(?:[\s_]*[([]?((?:k ?)?wh?)[)\]]?)?$/i;
 /** Beside the consumption of homes, a column with such a name is their sum and not another home. */
 const SUM_OF_HOMES = /^(grid|net|total|sum)$/i;
+const REACTIVE_UNIT = /^k?varh?$/i;
 const GENERATION = /generat|produ[ckz]|erzeug|yield|ertrag|opwek|solar|(^|[^a-z])pv/i;
 
 /**
@@ -73,14 +73,8 @@ export function layoutOf(
   isAboveTime: (at: number) => boolean,
 ): Layout | undefined {
   const plain = headings.map(plainHeading);
-  const find = (pattern: RegExp) => plain.findIndex((heading) => pattern.test(heading));
-  const known = [
-    plainLayout(headings, find),
-    netzNoe(headings, find),
-    fluvius(find),
-    esb(find),
-    pge(headings, find),
-  ];
+  const find: Find = (pattern) => plain.findIndex((heading) => pattern?.test(heading));
+  const known = [plainLayout(headings, find), ...UTILITIES.map((one) => utilityLayout(one, headings, find))];
   if (named === null) return known.find(isComplete);
   const own = namedLayout(headings, named);
   if (!namesOf(named).some((name) => isPosition(headings, name))) return [own, ...known].find(isComplete);
@@ -106,7 +100,7 @@ export function columnsNamed(headings: readonly string[], name: string): readonl
   return equal.length > 0 ? equal : where((heading) => heading.includes(folded(name)));
 }
 
-type Find = (pattern: RegExp) => number;
+type Find = (pattern: RegExp | undefined) => number;
 
 function isPosition(headings: readonly string[], name: string): boolean {
   return /^#[1-9]\d*$/.test(name) && !headings.some((heading) => heading.includes(name));
@@ -114,19 +108,6 @@ function isPosition(headings: readonly string[], name: string): boolean {
 
 function isComplete({ timeAt, columns, registers }: Layout): boolean {
   return columns.length > 0 && ![...timeAt, ...(registers?.at ?? [])].includes(-1);
-}
-
-/** Describes a table with one column of values, and a row for each register and time. */
-function registersOf(
-  valueAt: number,
-  meterAt: number,
-  at: readonly number[],
-  quantityOf: (register: readonly string[]) => Quantity | null | undefined,
-): Pick<Layout, "columns" | "registers"> {
-  return {
-    columns: columnsOf([], [{ at: valueAt, flow: "used" }]),
-    registers: { at, meterAt, quantityOf: (cells) => quantityOf(at.map((one) => cells[one] ?? "")) },
-  };
 }
 
 function columnsOf(
@@ -189,87 +170,38 @@ function plainLayout(headings: readonly string[], find: Find): Layout {
   };
 }
 
-function netzNoe(headings: readonly string[], find: Find): Layout {
-  const substituteAt = find(/^ersatzwert/);
+function utilityLayout(utility: Utility, headings: readonly string[], find: Find): Layout {
+  const { format, marks, timeZone, dateOrder, register } = utility;
+  const substituteAt = find(utility.substitute);
   return {
-    format: "netz-noe",
-    timeAt: [find(/^messzeitpunkt$/)],
-    marks: "end",
-    timeZone: "Europe/Vienna",
-    dateOrder: "dmy",
-    columns: columnsOf(headings, [
-      { at: find(/^(gemessener)?verbrauchk?wh?$/), flow: "used", substituteAt },
-      { at: find(/^(gemessene)?einspeisungk?wh?$/), flow: "made", substituteAt },
-    ]),
-  };
-}
-
-function fluvius(find: Find): Layout {
-  const quantityOf = ([heading = "", unitText = ""]: readonly string[]) => {
-    const flow = /^(afname|offtake)/i.test(heading) ? "used" : /^injecti/i.test(heading) ? "made" : undefined;
-    const unit = unitNamed(unitText);
-    if (/^k?varh?$/i.test(unitText)) return null;
-    return flow && unit && ({ heading, flow, unit } as const);
-  };
-  return {
-    format: "fluvius",
-    timeAt: [find(/^(vandatum|fromdate)$/), find(/^(vantijdstip|fromtime)$/)],
-    marks: "start",
-    timeZone: "Europe/Brussels",
-    dateOrder: "dmy",
-    statusAt: find(/^(validatiestatus|validationstatus)$/),
-    ...registersOf(
-      find(/^volume$/),
-      find(/^ean(code)?$/),
-      [find(/^register$/), find(/^(eenheid|unit)$/)],
-      quantityOf,
+    format,
+    marks,
+    timeZone,
+    dateOrder,
+    timeAt: utility.time.map(find),
+    columns: columnsOf(
+      headings,
+      utility.values.map(([heading, flow]) => ({ at: find(heading), flow, substituteAt })),
     ),
+    meterAt: find(utility.meter),
+    statusAt: find(utility.status),
+    serviceAt: find(utility.service),
+    ...(register && { registers: registersOf(register, find) }),
   };
 }
 
-function esb(find: Find): Layout {
-  const quantityOf = ([heading = ""]: readonly string[]) => {
-    const [, direction, unit = ""] =
-      /^active(import|export)interval(kwh?)$/.exec(plainHeading(heading)) ?? [];
-    if (direction === undefined) return undefined;
-    return { heading, flow: direction === "import" ? "used" : "made", unit: unitNamed(unit) } as const;
-  };
-  return {
-    format: "esb",
-    timeAt: [find(/^readdateandendtime$/)],
-    marks: "end",
-    timeZone: "Europe/Dublin",
-    dateOrder: "dmy",
-    ...registersOf(find(/^readvalue$/), find(/^mprn$/), [find(/^readtype$/)], quantityOf),
-  };
-}
+function registersOf({ name, unit, flows }: NonNullable<Utility["register"]>, find: Find): Registers {
+  const nameAt = find(name);
+  const unitAt = find(unit);
+  const quantityOf: Registers["quantityOf"] = (cells, column) => {
+    const heading = cells[nameAt] ?? column.heading;
+    const unitText = cells[unitAt] ?? "";
+    if (REACTIVE_UNIT.test(unitText)) return null;
 
-function pge(headings: readonly string[], find: Find): Layout {
-  const importAt = find(/^importkwh$/);
-  const usageAt = find(/^usage$/);
-  const unitAt = find(/^units$/);
-  const quantityOf = ([unitText = ""]: readonly string[]) => {
-    const unit = unitNamed(unitText);
-    return unit && ({ heading: "USAGE", flow: "net", unit } as const);
+    const stated = unit === undefined ? unitInHeading(heading) : unitNamed(unitText);
+    const flow =
+      flows === undefined ? column.flow : flows.find(([pattern]) => pattern.test(plainHeading(heading)))?.[1];
+    return flow && stated && { heading, flow, unit: stated };
   };
-  const columns = columnsOf(
-    headings,
-    importAt < 0
-      ? [{ at: find(/^usagekwh$/), flow: "net" }]
-      : [
-          { at: importAt, flow: "used" },
-          { at: find(/^exportkwh$/), flow: "made" },
-        ],
-  );
-  return {
-    format: "pge",
-    timeAt: [find(/^date$/), find(/^starttime$/)],
-    marks: "start",
-    timeZone: "America/Los_Angeles",
-    dateOrder: "mdy",
-    statusAt: find(/^notes$/),
-    serviceAt: find(/^type$/),
-    // Older downloads have the unit in a column of its own.
-    ...(unitAt >= 0 && usageAt >= 0 ? registersOf(usageAt, -1, [unitAt], quantityOf) : { columns }),
-  };
+  return { at: [name, unit].filter((pattern) => pattern !== undefined).map(find), quantityOf };
 }

@@ -7,9 +7,11 @@
 
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../core/units.ts";
 import { isDate } from "../../../input/calendar.ts";
-import { cellsOf } from "../../../input/tableFile.ts";
-import { counted, invalidData, type Place, quoted, tooMany } from "../estimateError.ts";
-import { type NumberReader, numberReader, type Unit, unitNamed } from "./energyValues.ts";
+import { NumberReader } from "../../../input/series/numbers.ts";
+import { quoted, type SeriesFile } from "../../../input/series/seriesFile.ts";
+import type { Row, View } from "../../../input/series/sheets.ts";
+import { counted } from "../estimateError.ts";
+import { type Unit, unitNamed } from "./energyValues.ts";
 import { type Channel, checkedMilliWh, checkSize, type MeterFile } from "./meterFile.ts";
 import { resample } from "./series.ts";
 import { MAX_REGISTERS } from "./tableRows.ts";
@@ -31,6 +33,8 @@ type Stream = { readonly nmi: string; readonly suffix: string; readonly days: Ma
 /** The 200 record that the following records belong to. */
 type Header = { readonly stream: Stream; readonly unit: Unit; readonly lengthMs: number };
 type Parsed = {
+  readonly file: SeriesFile;
+  readonly numbers: NumberReader;
   readonly streams: Map<string, Stream>;
   readonly units: Set<Unit>;
   readonly ignored: Set<string>;
@@ -43,90 +47,85 @@ export function isNem12Channel(cells: readonly string[]): boolean {
 }
 
 /**
- * Reads the records from the first 200 record on, which is at `firstAt` in `lines`.
+ * Reads the records from the first 200 record on, which is in `firstLine`.
  *
  * @throws EstimateError `ESTIMATE_DATA_INVALID`, `ESTIMATE_TOO_LARGE`
  */
-export function readNem12(
-  source: { readonly path: string; readonly lines: readonly string[]; readonly separator: string },
-  firstAt: number,
+export async function readNem12(
+  { file, rowsFrom }: View,
+  firstLine: number,
   intervalMs: number,
-): MeterFile {
-  const { path, lines, separator } = source;
-  const parsed: Parsed = { streams: new Map(), units: new Set(), ignored: new Set(), duplicates: 0 };
-  const numbers = numberReader(path);
+): Promise<MeterFile> {
+  const parsed: Parsed = {
+    file,
+    numbers: new NumberReader(file),
+    streams: new Map(),
+    units: new Set(),
+    ignored: new Set(),
+    duplicates: 0,
+  };
   let header: Header | null = null;
   let day: Day | null = null;
-  for (let at = firstAt; at < lines.length; at += 1) {
-    const place = { path, line: at + 1 };
-    const cells = cellsOf(lines, at, separator)?.cells ?? [lines[at] ?? ""];
+  for await (const row of rowsFrom(firstLine)) {
+    const { cells, line } = row;
     const [record = ""] = cells;
-    if (record === "200") [header, day] = [headerOf(cells, place, parsed), null];
-    else if (record === "300") day = header && addDay(header, cells, place, numbers, parsed);
-    else if (record === "400" && day !== null) applyQuality(day, cells, place);
+    if (record === "200") [header, day] = [headerOf(row, parsed), null];
+    else if (record === "300") day = header && addDay(header, row, parsed);
+    else if (record === "400" && day !== null) applyQuality(day, row, file);
     else if (!/^(100|400|500|900)$/.test(record) && cells.filter((cell) => cell !== "").length > 1)
-      throw invalidData(place, `${quoted(record)} is not a NEM12 record`, AGAIN);
+      throw file.invalid(line, `${quoted(record)} is not a NEM12 record`, AGAIN);
   }
-  if (parsed.streams.size > 0) return fileOf(path, parsed, intervalMs);
-  throw invalidData(
-    { path, line: firstAt + 1 },
+  if (parsed.streams.size > 0) return fileOf(parsed, intervalMs);
+  throw file.invalid(
+    firstLine,
     `the file has no import or export, only the channels ${[...parsed.ignored].join(", ")}`,
     "ask for the channels whose suffix begins with E or B",
   );
 }
 
-function headerOf(
-  cells: readonly string[],
-  place: Place,
-  { streams, units, ignored }: Parsed,
-): Header | null {
+function headerOf({ cells, line }: Row, { file, streams, units, ignored }: Parsed): Header | null {
   const [, nmi = "", , , suffixText = "", , , unitText = "", minutes = ""] = cells;
   const suffix = suffixText.toUpperCase();
   const unit = unitNamed(unitText);
   const lengthMs = Number(minutes) * MINUTE_MS;
   if (!isNem12Channel(cells) || HOUR_MS % lengthMs !== 0)
-    throw invalidData(place, "the 200 record has no channel suffix or no valid interval length", AGAIN);
+    throw file.invalid(line, "the 200 record has no channel suffix or no valid interval length", AGAIN);
   if (FLOW_OF[suffix.charAt(0)] === undefined) {
     ignored.add(suffix);
     return null;
   }
   if (unit === undefined)
-    throw invalidData(place, `channel ${suffix} has the unknown unit ${quoted(unitText)}`, AGAIN);
+    throw file.invalid(line, `channel ${suffix} has the unknown unit ${quoted(unitText)}`, AGAIN);
   const stream = streams.get(`${nmi} ${suffix}`) ?? { nmi, suffix, days: new Map() };
   streams.set(`${nmi} ${suffix}`, stream);
-  if (streams.size > MAX_REGISTERS) throw tooMany(place.path, `${MAX_REGISTERS} channels`);
+  if (streams.size > MAX_REGISTERS) throw file.refused("size", `has more than ${MAX_REGISTERS} channels`);
   units.add(unit);
   return { stream, unit, lengthMs };
 }
 
-function addDay(
-  { stream, unit, lengthMs }: Header,
-  cells: readonly string[],
-  place: Place,
-  numbers: NumberReader,
-  parsed: Parsed,
-): Day {
+function addDay({ stream, unit, lengthMs }: Header, { cells, line }: Row, parsed: Parsed): Day {
+  const { file, numbers } = parsed;
   const date = (cells[1] ?? "").replace(/^(\d{4})(\d\d)(\d\d)$/, "$1-$2-$3");
   if (!/^(199|20\d)\d-\d\d-/.test(date) || !isDate(date))
-    throw invalidData(place, `${quoted(cells[1] ?? "")} is not a date such as 20260131`, AGAIN);
+    throw file.invalid(line, `${quoted(cells[1] ?? "")} is not a date such as 20260131`, AGAIN);
   const count = DAY_MS / lengthMs;
   const qualityAt = cells.findIndex((cell) => QUALITY.test(cell));
   if (qualityAt !== count + 2)
-    throw invalidData(
-      place,
+    throw file.invalid(
+      line,
       `the 300 record does not have ${count} values and a quality flag, as its 200 record requires`,
       AGAIN,
     );
   const milliWh = cells
     .slice(2, qualityAt)
-    .map((text) => checkedMilliWh(numbers.read(text, unit, place.line), unit, lengthMs, () => place));
-  const day: Day = { line: place.line, lengthMs, milliWh, isEstimated: false };
-  applyQuality(day, ["400", "1", String(count), cells[qualityAt] ?? ""], place);
+    .map((text) => checkedMilliWh(numbers.read(text, unit, line, false), unit, lengthMs, file, line));
+  const day: Day = { line, lengthMs, milliWh, isEstimated: false };
+  applyQuality(day, { line, cells: ["400", "1", String(count), cells[qualityAt] ?? ""] }, file);
   const startMs = Date.parse(date) - MARKET_TIME.offsetMs;
   const earlier = stream.days.get(startMs);
   if (earlier !== undefined && earlier.milliWh.join() !== milliWh.join())
-    throw invalidData(
-      place,
+    throw file.invalid(
+      line,
       `${date} of channel ${stream.suffix} is also in line ${earlier.line}, with different values`,
       "remove the outdated record",
     );
@@ -136,14 +135,11 @@ function addDay(
 }
 
 /** Applies a 400 record. N marks values that do not exist, and E, F and S mark estimated values. */
-function applyQuality(
-  day: Day,
-  [, first = "", last = "", quality = ""]: readonly string[],
-  place: Place,
-): void {
+function applyQuality(day: Day, { cells, line }: Row, file: SeriesFile): void {
+  const [, first = "", last = "", quality = ""] = cells;
   if (!(1 <= Number(first) && Number(first) <= Number(last) && Number(last) <= day.milliWh.length))
-    throw invalidData(
-      place,
+    throw file.invalid(
+      line,
       `the 400 record names intervals outside the ${day.milliWh.length} of its day`,
       AGAIN,
     );
@@ -151,17 +147,13 @@ function applyQuality(
   day.isEstimated ||= /^[EFS]/i.test(quality);
 }
 
-function fileOf(
-  path: string,
-  { streams, units, ignored, duplicates }: Parsed,
-  intervalMs: number,
-): MeterFile {
+function fileOf({ file, streams, units, ignored, duplicates }: Parsed, intervalMs: number): MeterFile {
   const days = [...streams.values()].flatMap((stream) => [...stream.days.values()]);
   const spanMs = (stream: Stream) => Math.max(...stream.days.keys()) - Math.min(...stream.days.keys());
-  checkSize(path, [...streams.values()].filter((stream) => stream.days.size > 0).map(spanMs), intervalMs);
+  checkSize(file, [...streams.values()].filter((stream) => stream.days.size > 0).map(spanMs), intervalMs);
   const estimated = days.filter(({ isEstimated }) => isEstimated).length;
   return {
-    path,
+    path: file.name,
     format: "nem12",
     channels: [...streams.values()].map((stream) => channelOf(stream, intervalMs)),
     columns: [...new Set([...streams.values()].map(({ suffix }) => suffix))],

@@ -1,6 +1,7 @@
 /** Finds what the values of a column measure, from the cells beside them and the titles above them. */
+
+import { type Labels, unitColumn, unitInTitles, wordsOf } from "../../../input/series/labels.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
-import { type Labels, unitColumn, unitInTitles, wordsOf } from "../../../input/tableLabels.ts";
 import { unitAfterNumber, unitInHeading, unitNamed } from "./energyValues.ts";
 import type { Layout, ValueColumn } from "./layouts.ts";
 import type { Flow } from "./series.ts";
@@ -61,7 +62,7 @@ export function withStatedQuantities(layout: Layout, labels: Labels, hasGivenUni
   };
 
   const at = [...kindAt, ...new Set(unitAt.values())].filter((one) => one >= 0);
-  return { ...layout, columns, registers: { at, meterAt: -1, quantityOf } };
+  return { ...layout, columns, registers: { at, quantityOf } };
 }
 
 function flowIn(label: string): Flow | undefined {

@@ -1,15 +1,15 @@
 /** Reads a table of meter data: a plain file, a utility's download, or columns that the user named. */
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../core/units.ts";
-import { DAY_MINUTES, type RowTime, settledTimes, timeColumnsOf } from "../../../input/rowTimes.ts";
-import { type Marks, marksIn } from "../../../input/tableLabels.ts";
-import { counted, invalidData, quoted } from "../estimateError.ts";
+import { type Marks, marksIn } from "../../../input/series/labels.ts";
+import { DAY_MINUTES, type RowTime } from "../../../input/series/rowTimes.ts";
+import { quoted } from "../../../input/series/seriesFile.ts";
+import type { Timeline } from "../../../input/series/timeline.ts";
+import { counted } from "../estimateError.ts";
 import { countersAmong, differencesOf } from "./counters.ts";
 import { type Channel, checkedMilliWh, checkSize, type MeterFile, type ReadOptions } from "./meterFile.ts";
-import { midnightsOf } from "./midnights.ts";
 import { withStatedQuantities } from "./quantities.ts";
 import { FLOWS, resample } from "./series.ts";
-import { type Column, type Table, type TableRows, tableRows } from "./tableRows.ts";
-import { type Timeline, timelineOf } from "./timeline.ts";
+import { type Column, type MeterTable, type TableRows, tableRows } from "./tableRows.ts";
 
 /** A refrigerator alone needs more. Values that stay below this average are in kWh and not in Wh. */
 const LEAST_AVERAGE_W = 10;
@@ -31,33 +31,36 @@ type Timed = {
  *
  * @throws EstimateError `ESTIMATE_DATA_INVALID`, `ESTIMATE_TOO_LARGE`
  */
-export function readTable(found: Table, options: ReadOptions): MeterFile {
+export async function readTable(found: MeterTable, options: ReadOptions): Promise<MeterFile> {
   const isOpen = isOwnTable(found) && found.layout.registers === undefined;
   const layout = isOpen
     ? withStatedQuantities(found.layout, found, options.unit !== undefined)
     : found.layout;
   const table = { ...found, layout };
-  const { read, timed, marks, zone, notes } = timedColumns(table, options);
+
+  const read = await tableRows(table, options);
+  const timed = timedColumns(table, read);
   if (options.unit === undefined) for (const one of timed) checkAssumedUnit(table, one);
-  checkSize(table.path, timed.flatMap(spansMs), options.intervalMs);
+  checkSize(table.file, timed.flatMap(spansMs), options.intervalMs);
+
   const columns = timed.flatMap((one) => one.columns);
   const lengthsMs = timed.flatMap(({ timeline }) => [
     ...new Set(timeline.slots.map(({ lengthMs }) => lengthMs)),
   ]);
   const isLocal = timed.some(({ timestamps }) =>
-    timestamps.some(({ offsetMinutes }) => offsetMinutes === null),
+    timestamps.some(({ offsetMinutes, number }) => offsetMinutes === null || number !== undefined),
   );
-  const allNotes = [...notes, ...rowNotes(read, timed), ...columnNotes(table)];
+  const allNotes = [...timeNotes(table, read, timed[0]), ...rowNotes(read, timed), ...columnNotes(table)];
   return {
-    path: table.path,
+    path: table.file.name,
     format: layout.format,
     channels: timed.flatMap((one) => channelsOf(table, one, options)),
     columns: [...new Set(columns.map(({ heading }) => heading))],
-    rows: read.times.length,
+    rows: read.rowCount,
     lengthsMs: [...new Set(lengthsMs)],
     units: [...new Set(columns.map(({ unit }) => unit))],
-    marks,
-    timeZone: isLocal || read.times.some(({ number }) => number !== undefined) ? zone.name : null,
+    marks: read.marks,
+    timeZone: isLocal ? read.seriesLayout.zone.name : null,
     notes: allNotes,
   };
 }
@@ -68,29 +71,17 @@ export function listed(items: readonly string[]): string {
   return `${items.slice(0, MAX_LISTED).join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
 }
 
-function isOwnTable({ layout: { format } }: Table): boolean {
+function isOwnTable({ layout: { format } }: MeterTable): boolean {
   return format === "plain" || format === "named";
 }
 
-function timedColumns(table: Table, options: ReadOptions) {
-  const { path, layout } = table;
-  const columns = timeColumnsOf(table, layout.timeAt, options.hasGivenZone);
-  const read = tableRows(table, columns, options.unit);
-  const midnights = midnightsOf(path, read.dates, { given: options.dateOrder, usual: layout.dateOrder });
-  const zone = (options.hasGivenZone ? null : columns.zone) ?? options.zoneOf(layout.timeZone);
-  const { times, marks } = settledTimes(read.times, {
-    columns,
-    usual: layout.marks,
-    zone,
-    midnightOf: (date) => midnights.get(date) ?? 0,
-    refuse: (line, why, fix) => invalidData({ path, line }, why, fix),
-  });
+function timedColumns({ layout }: MeterTable, { groups, marks, timelineOf }: TableRows): readonly Timed[] {
   const timed: Timed[] = [];
   // The register with the most rows comes first, because it shows the reading length for the others.
-  for (const group of read.groups.toSorted((one, other) => other.rows.length - one.rows.length)) {
-    const timestamps = group.rows.flatMap((row) => times[row] ?? []);
-    const usualMs = timed[0]?.timeline.slots[0]?.lengthMs;
-    const timeline = timelineOf({ ...group, timestamps }, { path, midnights, zone, marks }, usualMs);
+  for (const [group, timestamps] of [...groups].sort(([one], [other]) => other.rowCount - one.rowCount)) {
+    const valuesAt = (row: number) => group.columns.map(({ values }) => values[row] ?? Number.NaN);
+    const timeline = timelineOf(group, valuesAt, timed[0]?.timeline.slots[0]?.lengthMs);
+
     const counters = countersAmong(group.columns, timeline.slots, layout.format === "plain");
     const usual = timestamps.some(({ lengthMinutes }) => lengthMinutes) ? "end" : marks;
     const energyOf = (column: Column) =>
@@ -106,13 +97,7 @@ function timedColumns(table: Table, options: ReadOptions) {
       counters: headings,
     });
   }
-  const notes = [
-    columns.zone !== null &&
-      columns.zone.name !== zone.name &&
-      `The file names the time zone ${columns.zone.name}, but --file-time-zone takes precedence.`,
-    ...timeNotes(table, marks, timed[0]),
-  ];
-  return { read, timed, marks, zone, notes: notes.filter((note) => note !== false) };
+  return timed;
 }
 
 function spansMs({ columns, timeline: { slots } }: Timed): readonly number[] {
@@ -120,7 +105,7 @@ function spansMs({ columns, timeline: { slots } }: Timed): readonly number[] {
 }
 
 /** Refuses a plain file whose values are taken as Wh but are small fractions, as values in kWh are. */
-function checkAssumedUnit({ path, headerLine }: Table, { columns, timeline }: Timed): void {
+function checkAssumedUnit({ file, headerLine }: MeterTable, { columns, timeline }: Timed): void {
   if (columns.some(({ hasStatedUnit }) => hasStatedUnit)) return;
   const hours = timeline.slots.reduce((sum, { lengthMs }) => sum + lengthMs, 0) / HOUR_MS;
   const isSmall = ({ values }: Column) => {
@@ -130,8 +115,8 @@ function checkAssumedUnit({ path, headerLine }: Table, { columns, timeline }: Ti
   };
   const hasFractions = ({ values }: Column) => values.some((value) => value % 1 > 0);
   if (columns.filter(isSmall).length * 2 <= columns.length || !columns.some(hasFractions)) return;
-  throw invalidData(
-    { path, line: headerLine },
+  throw file.invalid(
+    headerLine,
     `read as Wh, most columns average less than ${LEAST_AVERAGE_W} W, so the values are probably in kWh or kW`,
     "add --unit kWh or --unit kW, or --unit Wh if the values really are in Wh",
   );
@@ -141,12 +126,10 @@ function checkAssumedUnit({ path, headerLine }: Table, { columns, timeline }: Ti
  * Returns a channel for each home and direction. Several columns for the same one are added. The channels take
  * over the memory of the columns, whose values must not be read afterwards.
  */
-function channelsOf(table: Table, timed: Timed, { intervalMs }: ReadOptions): readonly Channel[] {
+function channelsOf(table: MeterTable, timed: Timed, { intervalMs }: ReadOptions): readonly Channel[] {
   const { meter, timestamps, timeline, columns } = timed;
   const firsts = columns.filter((column) => columns.find(isAddedTo(column)) === column);
   const copy = new Float64Array(timestamps.length);
-  let row = 0;
-  const placeOf = () => ({ path: table.path, line: timestamps[row]?.line ?? 1 });
   return firsts.flatMap((first) => {
     copy.set(first.values);
     const added = columns
@@ -159,14 +142,14 @@ function channelsOf(table: Table, timed: Timed, { intervalMs }: ReadOptions): re
     const isNet = first.flow === "net";
     return (first.flow === "net" ? FLOWS : [first.flow]).map((flow, flowAt) => {
       const milliWhAt = (index: number) => {
-        const { row: slotRow = 0, lengthMs = 0 } = timeline.slots[index] ?? {};
-        row = slotRow;
+        const { row = 0, lengthMs = 0 } = timeline.slots[index] ?? {};
+        const line = timestamps[row]?.line ?? 1;
         const parts = takeTurns ? filledIn(row) : added;
         let sum = parts.length === 0 ? Number.NaN : 0;
         for (const { values, unit } of parts) {
           const value = values[row] ?? Number.NaN;
           const sign = isNet && value < 0 ? -1 : 1;
-          sum += sign * checkedMilliWh(sign * value, unit, lengthMs, placeOf);
+          sum += sign * checkedMilliWh(sign * value, unit, lengthMs, table.file, line);
         }
         return isNet ? Math.max(0, flow === "used" ? sum : -sum) : sum;
       };
@@ -189,7 +172,20 @@ function isEmpty({ values }: Column): boolean {
   return values.every(Number.isNaN);
 }
 
-function timeNotes(table: Table, marks: Marks, timed: Timed | undefined): readonly (string | false)[] {
+function timeNotes(
+  table: MeterTable,
+  { marks, seriesLayout }: TableRows,
+  timed: Timed | undefined,
+): readonly string[] {
+  const stated = seriesLayout.columns.zone?.name ?? seriesLayout.zone.name;
+  return [
+    stated !== seriesLayout.zone.name &&
+      `The file names the time zone ${stated}, but --file-time-zone takes precedence.`,
+    ...marksNotes(table, marks, timed),
+  ].filter((note) => note !== false);
+}
+
+function marksNotes(table: MeterTable, marks: Marks, timed: Timed | undefined): readonly (string | false)[] {
   if (timed === undefined || timed.counters.length > 0 || !isOwnTable(table)) return [];
   const { timestamps, timeline } = timed;
   const first = timeline.slots[0];
@@ -236,7 +232,7 @@ function rowNotes({ estimated, skipped }: TableRows, timed: readonly Timed[]): r
   ].filter((note) => note !== false);
 }
 
-function columnNotes(table: Table): readonly string[] {
+function columnNotes(table: MeterTable): readonly string[] {
   const { headings, layout } = table;
   const used = new Set([
     ...layout.timeAt,

@@ -1,18 +1,17 @@
-/** Collects the times and the numbers below the header of a table of meter data. */
-import { isShifted } from "../../../input/downloadFile.ts";
-import { isDated, type RowTime, rowTimeOf, type TimeColumns, timeText } from "../../../input/rowTimes.ts";
-import { plainHeading } from "../../../input/tableFile.ts";
-import type { Labels } from "../../../input/tableLabels.ts";
-import { type EstimateError, invalidData, quoted, tooMany } from "../estimateError.ts";
-import { type NumberReader, numberReader, type Unit } from "./energyValues.ts";
+/** Reads the rows of a table of meter data, and keeps their numbers by meter and register. */
+
+import type { Table } from "../../../input/series/findTable.ts";
+import { NumberReader } from "../../../input/series/numbers.ts";
+import { readSeries, type Series, type SeriesLayout } from "../../../input/series/readSeries.ts";
+import { timeColumnsOf, timeText } from "../../../input/series/rowTimes.ts";
+import { quoted } from "../../../input/series/seriesFile.ts";
+import type { Row } from "../../../input/series/sheets.ts";
+import { checkSeparators, mayBeThousands, type Unit } from "./energyValues.ts";
 import type { Layout, ValueColumn } from "./layouts.ts";
+import type { ReadOptions } from "./meterFile.ts";
 
 /** A street has at most 200 homes, and a meter has at most four registers that count. */
 export const MAX_REGISTERS = 800;
-/** Five years of one-minute readings fit. */
-export const MAX_ROWS = 3_000_000;
-/** Far more than the days in the longest period, so that only a column without dates reaches it. */
-const MAX_DATES = 10_000;
 /** A leap year of quarter hours fits. A column with more rows grows as they are read. */
 const MAX_RESERVED_ROWS = 36_000;
 const ESTIMATED = /geschat|estimated/i;
@@ -20,23 +19,8 @@ const OTHER_SERVICE = /gas|water/i;
 const NO_CONSUMPTION = /geen verbruik|no consumption/i;
 const TOTAL = /^\W*((sub|grand )?tota+le?|(zwischen|tages)?summe|sum|gesamt)\b/i;
 
-export type Row = { readonly line: number; readonly cells: readonly string[] };
-
-/** The rows below a header. */
-export type Grid = Labels & {
-  readonly path: string;
-  readonly separator: string;
-  readonly headerLine: number;
-  /** The headings, and the empty cells after them. */
-  readonly header: readonly string[];
-  /** The number of lines below the header, which is a guess at the number of rows. */
-  readonly lineCount: number;
-  /** Yields the rows that are not empty. */
-  readonly rows: () => Iterable<Row>;
-};
-
 /** A table whose layout was recognised. */
-export type Table = Grid & { readonly layout: Layout };
+export type MeterTable = Table & { readonly layout: Layout };
 
 export type Column = ValueColumn & {
   readonly unit: Unit;
@@ -49,107 +33,65 @@ export type Column = ValueColumn & {
 /** Columns that share their times. */
 export type Group = {
   readonly meter: string;
-  /** For each value, the index of its time in {@link TableRows.times}. */
-  readonly rows: number[];
   readonly columns: readonly Column[];
+  rowCount: number;
 };
 
-export type TableRows = {
-  readonly times: readonly RowTime[];
-  readonly groups: readonly Group[];
-  /** The first line of each distinct date. */
-  readonly dates: ReadonlyMap<string, number>;
+export type TableRows = Series<Group> & {
+  readonly seriesLayout: SeriesLayout;
   /** The number of rows in which the utility estimated the value. */
   readonly estimated: number;
-  /** The lines that are not readings of electricity, such as a total. */
-  readonly skipped: readonly number[];
 };
 
 /**
  * Reads every row of a table.
  *
- * @param unit applies to the values for which the file names none
  * @throws EstimateError `ESTIMATE_DATA_INVALID`, `ESTIMATE_TOO_LARGE`
  */
-export function tableRows(table: Table, timeColumns: TimeColumns, unit: Unit | undefined): TableRows {
-  const { path, layout } = table;
-  const numbers = numberReader(path);
-  const { groups, groupOf } = grouping(table, unit);
-  const times = [] as RowTime[];
-  const dates = new Map<string, number>();
-  const skipped = new Set<number>();
-  const endsInValue = layout.columns.some(({ at }) => at === table.headings.length - 1);
+export async function tableRows(table: MeterTable, options: ReadOptions): Promise<TableRows> {
+  const numbers = new NumberReader(table.file);
+  const groupOf = groupFinder(table, options.unit);
+  const seriesLayout = seriesLayoutOf(table, options);
+  const uncounted: number[] = [];
   let estimated = 0;
 
-  for (const { row, time } of timedRows(table, timeColumns, skipped)) {
-    const { cells, line } = row;
-    // A decimal comma in a file with commas as separators would move every later value to the wrong column.
-    if (isShifted(cells, table.header, table.separator, endsInValue))
-      throw invalidData(
-        { path, line },
-        "the row has more cells than the header",
-        "remove the extra cells; if they come from decimal commas, save the file with semicolons as separators",
-      );
-
-    if (!dates.has(time.date)) dates.set(time.date, line);
-    if (dates.size > MAX_DATES) throw tooMany(path, `${MAX_DATES} different dates`);
-
+  const series = await readSeries(table, seriesLayout, (row) => {
     const group = groupOf(row);
-    const status = cells[layout.statusAt ?? -1] ?? "";
-    if (group === null) skipped.add(line);
+    const status = row.cells[table.layout.statusAt ?? -1] ?? "";
+    if (group === null) uncounted.push(row.line);
     const hasSubstitute = group ? addValues(group, row, status, numbers) : false;
     if (hasSubstitute || ESTIMATED.test(status)) estimated += 1;
-    group?.rows.push(times.length);
-    times.push(time);
-  }
+    return group ?? null;
+  });
+  checkSeparators(table.file, numbers);
 
-  // An ambiguous number can be judged only when the whole file has been read.
-  numbers.finish();
-
-  for (const { columns, rows } of groups)
-    for (const column of columns) column.values = column.values.subarray(0, rows.length);
-  return { times, groups, dates, estimated, skipped: [...skipped] };
+  for (const { columns, rowCount } of series.groups.keys())
+    for (const column of columns) column.values = column.values.subarray(0, rowCount);
+  const skipped = [...new Set([...series.skipped, ...uncounted])].sort((one, other) => one - other);
+  return { ...series, skipped, seriesLayout, estimated };
 }
 
-/** Yields the rows that are readings, and adds the lines of remarks, totals and titles to `skipped`. */
-function* timedRows(table: Table, timeColumns: TimeColumns, skipped: Set<number>) {
-  const { path, layout } = table;
-  const dates = new Set<string>();
-  const usedAt = [...layout.timeAt, ...layout.columns.map(({ at }) => at)];
-  // A row with values and no time is a total or a title if it is last or before a header, and an error elsewhere.
-  let withoutTime: EstimateError | undefined;
-  for (const row of table.rows()) {
-    const { cells, line } = row;
-    if (isRepeatedHeader(table, row)) withoutTime = undefined;
-    else if (OTHER_SERVICE.test(cells[layout.serviceAt ?? -1] ?? "")) skipped.add(line);
-    else if (usedAt.some((at) => cells[at])) {
-      const time = rowTimeOf(cells, timeColumns, line);
-      const isMistyped = () => /^\d/.test(timeText(cells, layout.timeAt)) && hasValue(cells, layout);
-      if (time !== null && (dates.has(time.date) || isDated(time.date) || isMistyped())) {
-        if (withoutTime !== undefined) throw withoutTime;
-        dates.add(time.date);
-        yield { row, time };
-        continue;
-      }
-      const why = `${quoted(timeText(cells, layout.timeAt))} is not a date and time`;
-      if (hasValue(cells, layout) && !cells.some((cell) => TOTAL.test(cell)))
-        withoutTime ??= invalidData({ path, line }, why, "use a format such as 2026-01-31 18:15");
-      if (withoutTime !== undefined && isMistyped()) throw withoutTime;
-      skipped.add(line);
-    }
-  }
-  if (dates.size === 0 && withoutTime !== undefined) throw withoutTime;
-}
-
-function isRepeatedHeader({ path, headings, layout }: Table, { cells, line }: Row): boolean {
-  const [timeAt = 0] = layout.timeAt;
-  if (!cells[timeAt] || cells[timeAt] !== headings[timeAt]) return false;
-  if (plainHeading(cells.join()) === plainHeading(headings.join())) return true;
-  throw invalidData(
-    { path, line },
-    "a second table with other columns begins",
-    "save each table in its own file",
-  );
+/** An estimate bills nobody, so it accepts repeated rows, and takes consecutive days as evidence. */
+function seriesLayoutOf(table: MeterTable, options: ReadOptions): SeriesLayout {
+  const { layout, headings } = table;
+  const columns = timeColumnsOf(table, layout.timeAt, options.hasGivenZone);
+  return {
+    columns,
+    zone: (options.hasGivenZone ? null : columns.zone) ?? options.zoneOf(layout.timeZone),
+    marks: layout.marks,
+    dates: { given: options.dateOrder, areConsecutive: true, usual: layout.dateOrder },
+    lengths: "steady",
+    repeats: "countOnce",
+    skippedHour: "zerosOrNextHour",
+    extraCells: layout.columns.some(({ at }) => at === headings.length - 1)
+      ? "remarksAfterNumber"
+      : "remarks",
+    isSkipped: (cells) => OTHER_SERVICE.test(cells[layout.serviceAt ?? -1] ?? ""),
+    withoutTime: (cells) => {
+      if (!hasValue(cells, layout) || cells.some((cell) => TOTAL.test(cell))) return "remark";
+      return /^\d/.test(timeText(cells, layout.timeAt)) ? "invalid" : "footer";
+    },
+  };
 }
 
 function hasValue(cells: readonly string[], { columns }: Layout): boolean {
@@ -159,21 +101,17 @@ function hasValue(cells: readonly string[], { columns }: Layout): boolean {
 }
 
 /** Adds a row's numbers to its columns, and returns true if one of them is a substitute value. */
-function addValues(
-  { columns, rows }: Group,
-  { cells, line }: Row,
-  status: string,
-  numbers: NumberReader,
-): boolean {
+function addValues(group: Group, { cells, line }: Row, status: string, numbers: NumberReader): boolean {
   let isSubstitute = false;
-  for (const column of columns) {
+  for (const column of group.columns) {
     const { at, substituteAt = -1, unit } = column;
     const hasSubstitute = !cells[at] && /^\d/.test(cells[substituteAt] ?? "");
     const text = cells[hasSubstitute ? substituteAt : at] || (NO_CONSUMPTION.test(status) ? "0" : "");
     isSubstitute ||= hasSubstitute;
-    if (column.values.length === rows.length) column.values = enlarged(column.values);
-    column.values[rows.length] = numbers.read(text, unit, line);
+    if (column.values.length === group.rowCount) column.values = enlarged(column.values);
+    column.values[group.rowCount] = numbers.read(text, unit, line, mayBeThousands(unit));
   }
+  group.rowCount += 1;
   return isSubstitute;
 }
 
@@ -183,61 +121,59 @@ function enlarged(values: Float64Array): Float64Array {
   return larger;
 }
 
-/** Sorts rows by their meter and register. `groupOf` returns null for a row that does not count. */
-function grouping(table: Table, givenUnit: Unit | undefined) {
-  const { at: registerAt = [], meterAt = -1 } = table.layout.registers ?? {};
-  const groups: Group[] = [];
+/** Returns a function that finds a row's group by its meter and register, or null for a row that does not count. */
+function groupFinder(table: MeterTable, givenUnit: Unit | undefined) {
+  const { file, layout } = table;
+  const registerAt = layout.registers?.at ?? [];
   const byCells = new Map<string, Group | null>();
   const byQuantity = new Map<string, Group>();
-  const groupOf = (row: Row): Group | null | undefined => {
-    const meter = row.cells[meterAt] ?? "";
+  return (row: Row): Group | null | undefined => {
+    const meter = row.cells[layout.meterAt ?? -1] ?? "";
     const written = `${meter}\n${registerAt.map((at) => row.cells[at])}`.toLowerCase();
     if (byCells.has(written)) return byCells.get(written);
-    if (byCells.size >= MAX_REGISTERS) throw tooMany(table.path, `${MAX_REGISTERS} meter registers`);
+    if (byCells.size >= MAX_REGISTERS)
+      throw file.refused("size", `has more than ${MAX_REGISTERS} meter registers`);
     const columns = columnsOf(table, row, givenUnit);
     if (columns === undefined) return undefined;
     const key = `${meter}\n${columns.map(({ heading, flow }) => [heading, flow])}`.toLowerCase();
     const changed = columns.find(({ unit }, at) => unit !== (byQuantity.get(key)?.columns[at]?.unit ?? unit));
     if (changed !== undefined)
-      throw invalidData(
-        { path: table.path, line: row.line },
-        `the unit changes to ${changed.unit}`,
-        "keep only the rows with one unit",
-      );
+      throw file.invalid(row.line, `the unit changes to ${changed.unit}`, "keep only the rows with one unit");
     if (columns.length > 0 && !byQuantity.has(key)) {
       // Most tables have one group. The system provides the memory of an array only when it is written.
-      const capacity = groups.length === 0 ? Math.min(table.lineCount, MAX_RESERVED_ROWS) : 0;
+      const capacity = byQuantity.size === 0 ? Math.min(table.lastLine ?? 0, MAX_RESERVED_ROWS) : 0;
       const values = new Float64Array(capacity * columns.length);
       for (const [at, column] of columns.entries())
         column.values = values.subarray(at * capacity, (at + 1) * capacity);
-      const group = { meter: meter.replace(/^[=']|"/g, ""), rows: [], columns };
-      groups.push(group);
-      byQuantity.set(key, group);
+      byQuantity.set(key, { meter: meter.replace(/^[=']|"/g, ""), columns, rowCount: 0 });
     }
     byCells.set(written, byQuantity.get(key) ?? null);
     return byCells.get(written);
   };
-  return { groups, groupOf };
 }
 
 /** Returns the columns that count in a row, or undefined if the row has neither a unit nor a value. */
-function columnsOf(table: Table, { cells, line }: Row, givenUnit: Unit | undefined): Column[] | undefined {
-  const { path, layout } = table;
+function columnsOf(
+  table: MeterTable,
+  { cells, line }: Row,
+  givenUnit: Unit | undefined,
+): Column[] | undefined {
+  const { file, layout } = table;
   const columns: Column[] = [];
   for (const column of layout.columns) {
     const quantity = layout.registers === undefined ? column : layout.registers.quantityOf(cells, column);
     if (quantity === null) continue;
     if (quantity === undefined)
-      throw invalidData(
-        { path, line },
+      throw file.invalid(
+        line,
         `${quoted((layout.registers?.at ?? []).map((at) => cells[at]).join(" "))} is not the electricity of an interval`,
         "download the quarter-hourly or half-hourly readings of the electricity meter",
       );
     const unit = quantity.unit ?? givenUnit ?? (layout.format === "plain" ? "Wh" : undefined);
     if (unit === undefined && !layout.columns.some(({ at }) => /\d/.test(cells[at] ?? ""))) return undefined;
     if (unit === undefined)
-      throw invalidData(
-        { path, line: table.headerLine },
+      throw file.invalid(
+        table.headerLine,
         `the column ${quoted(column.heading)} names no unit`,
         "add --unit with Wh, kWh, W or kW",
       );

@@ -1,13 +1,15 @@
 /** Reshapes a table that has a column for each time into one that has a row for each time. */
 import { basename, extname } from "node:path";
-import { isDated } from "../../../input/rowTimes.ts";
+import type { Table } from "../../../input/series/findTable.ts";
+import { isDated } from "../../../input/series/rowTimes.ts";
+import type { Row } from "../../../input/series/sheets.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
-import { tooMany } from "../estimateError.ts";
 import { unitNamed } from "./energyValues.ts";
 import type { Layout } from "./layouts.ts";
+import { MAX_ROWS } from "./meterFile.ts";
 import { flowOfFile } from "./quantities.ts";
 import type { Flow } from "./series.ts";
-import { type Grid, MAX_ROWS, type Row, type Table } from "./tableRows.ts";
+import type { MeterTable } from "./tableRows.ts";
 
 /** A title row can hold a period and the time of the download, but not this many different times. */
 const LEAST_TIMES = 4;
@@ -22,7 +24,7 @@ const SENSOR_FLOWS = new Map<string, Flow>([
 ]);
 
 /** Returns the reshaped table, or undefined if the headings are not times. */
-export function unfolded(grid: Grid): Table | undefined {
+export function unfolded(grid: Table): MeterTable | undefined {
   const { headings, sample } = grid;
   const timeAt = timeColumns(headings);
   const isTime = new Set(timeAt);
@@ -35,9 +37,13 @@ export function unfolded(grid: Grid): Table | undefined {
   if (/^0?0:00(:00)?$/.test(times.at(-1) ?? "")) times.splice(-1, 1, "24:00");
   const labelsOf = (cells: readonly string[]) => labelAt.map((at) => cells[at] ?? "");
   const header = [...labelsOf(headings), /^\D?\d+$/.test(times[0] ?? "") ? "hour" : "time", "value"];
-  function* rows(): Generator<Row> {
-    const wide = [...grid.rows()].filter(({ cells }) => timeAt.some((at) => cells[at] !== headings[at]));
-    if (wide.length * times.length > MAX_ROWS) throw tooMany(grid.path, `${MAX_ROWS} readings`);
+  async function* rowsFrom(firstLine: number): AsyncGenerator<Row> {
+    const wide: Row[] = [];
+    for await (const row of grid.rowsFrom(firstLine)) {
+      if (timeAt.some((at) => row.cells[at] !== headings[at])) wide.push(row);
+      if (wide.length * times.length > MAX_ROWS)
+        throw grid.file.refused("size", `has more than ${MAX_ROWS} readings`);
+    }
     for (const { cells, line } of withoutPadding(wide, timeAt, labelsOf)) {
       const labels = labelsOf(cells);
       // A total or a remark has no date, and stays one row.
@@ -52,7 +58,7 @@ export function unfolded(grid: Grid): Table | undefined {
     headings: header,
     header,
     sample: [...labelsOf(sample), times[0] ?? "", sample[timeAt[0] ?? -1] ?? ""],
-    rows,
+    rowsFrom,
     layout: layoutOf(grid, header, [...dateAt, labelAt.length]),
   };
 }
@@ -101,8 +107,8 @@ function withoutPadding(
   });
 }
 
-function layoutOf({ path, titles }: Grid, header: readonly string[], timeAt: readonly number[]): Layout {
-  const flow = flowOfFile(basename(path, extname(path)), titles) ?? "used";
+function layoutOf({ file, titles }: Table, header: readonly string[], timeAt: readonly number[]): Layout {
+  const flow = flowOfFile(basename(file.name, extname(file.name)), titles) ?? "used";
   const column = { at: header.length - 1, heading: "value", flow, unit: undefined };
   const layout = { format: "named", timeAt, marks: "start", columns: [column] } as const;
   const at = ["entityid", "type", "unit"].map((name) => header.map(plainHeading).indexOf(name));
@@ -116,5 +122,5 @@ function layoutOf({ path, titles }: Grid, header: readonly string[], timeAt: rea
     const sensorFlow = SENSOR_FLOWS.get(type);
     return sensorFlow === undefined ? null : { heading, flow: sensorFlow, unit: unitNamed(unit) };
   };
-  return { ...layout, registers: { at, meterAt: -1, quantityOf } };
+  return { ...layout, registers: { at, quantityOf } };
 }

@@ -6,12 +6,17 @@
  */
 
 import { msg } from "../../../input/message.ts";
+import type { Table } from "../../../input/series/findTable.ts";
+import type { RowTime } from "../../../input/series/rowTimes.ts";
+import { quoted } from "../../../input/series/seriesFile.ts";
+import type { Row } from "../../../input/series/sheets.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
-import type { SheetRow } from "../../../input/workbook.ts";
-import type { PointDirection, PointSeries } from "../operatorFile.ts";
-import { energyOf, MEASURED, marksMissing, pointOf, qualityOf, signedEnergyOf, timeReader } from "./cells.ts";
-import { quoted, type Reading, type TableLayout } from "./reading.ts";
-import { type PointName, type RowValues, SeriesRows } from "./seriesRows.ts";
+import { DATE_ORDERS, dateReader } from "../../../input/valueParsers.ts";
+import type { PointDirection } from "../operatorFile.ts";
+import { energyOf, MEASURED, marksMissing, pointOf, qualityOf, signedEnergyOf } from "./cells.ts";
+import type { PointName, RowValues } from "./pointRows.ts";
+import type { PointTable, TableLayout } from "./pointTable.ts";
+import type { Reading } from "./reading.ts";
 
 export const EDA_TIME_ZONE = "Europe/Vienna";
 export const EDA_DIRECTIONS: ReadonlyMap<string, PointDirection> = new Map([
@@ -22,9 +27,8 @@ export const EDA_DIRECTIONS: ReadonlyMap<string, PointDirection> = new Map([
 ]);
 
 /** Participation factors apply from this local day. Before it, all energy took part. */
-const FACTORS_FROM_MS = Date.UTC(2024, 3, 8);
-/** The portal writes 16 heading rows. */
-const MAX_HEADING_ROWS = 40;
+const FACTORS_FROM = "2024-04-08";
+const DATE_READERS = DATE_ORDERS.map((order) => dateReader([], order));
 /** How far a column's stated sum may be from the sum of its rounded values. */
 const SUM_TOLERANCE_MILLI_WH = 10_000;
 
@@ -46,50 +50,54 @@ const METER_CODES: readonly (readonly [RegExp, Quantity | null, PointDirection |
 type Column = { readonly at: number; readonly hasQuality: boolean; sum: number };
 type Point = PointName & { readonly columns: Partial<Record<Quantity, Column>> };
 /** Finds a heading row by the beginning of its label. */
-type Headings = (label: string) => SheetRow | undefined;
+type Headings = (label: string) => Row | undefined;
 
 export const EDA: TableLayout = {
   layout: "eda",
   isHeader: ([label = ""]) => plainHeading(label) === "meteringpointid",
-  read: readEda,
+  describe,
 };
 
-async function readEda(
-  header: SheetRow,
-  rows: AsyncIterable<SheetRow>,
-  reading: Reading,
-): Promise<readonly PointSeries[]> {
-  const above = [header];
-  const timeOf = timeReader(EDA_TIME_ZONE, reading);
+function describe(table: Table, reading: Reading): PointTable {
+  const isTimed = ([label = ""]: readonly string[]) => /^\d/.test(label);
+  const header = { line: table.headerLine, cells: table.header };
+  const firstLine =
+    table.below.find(({ cells }) => isTimed(cells))?.line ?? (table.below.at(-1) ?? header).line + 1;
+  const above = table.below.filter(({ line }) => line < firstLine);
   const headings: Headings = (label) =>
-    above.find(({ values }) => plainHeading(values[0] ?? "").startsWith(label));
-  let table: { readonly points: readonly Point[]; readonly series: SeriesRows } | undefined;
-  for await (const row of rows) {
-    const [time = ""] = row.values;
-    if (/^\d/.test(time)) {
-      // A sheet's stated size includes rows that have only a format, so the portal's own count limits it.
-      const count = table ? 0 : Number(headings("numberofmetering")?.values[1]);
-      if (count > 0) reading.lastLine = Math.min(reading.lastLine ?? Infinity, row.line + count - 1);
-      const points = table?.points ?? pointsOf(header, headings, reading);
-      table ??= {
-        points,
-        series: new SeriesRows(
-          points.map(({ columns: _, ...name }) => name),
-          reading,
-        ),
-      };
-      const from = timeOf(time, row.line);
-      const values = points.map((point) => valuesOf(point, row, from.atMs >= FACTORS_FROM_MS, reading));
-      table.series.addQuarterHour(row.line, from, values);
-    } else if (table === undefined && above.length < MAX_HEADING_ROWS) above.push(row);
-    else if (EDA.isHeader(row.values)) throw reading.invalid(row.line, msg`a second table begins`);
-    else reading.warn(msg`A row without a time was not read`, row.line);
-  }
-  checkSums(table?.points ?? [], headings("spaltensumme"), reading);
-  return table?.series.finish() ?? [];
+    above.find(({ cells }) => plainHeading(cells[0] ?? "").startsWith(label));
+  const points = pointsOf(header, headings, reading);
+
+  // A sheet's stated size includes rows that have only a format, so the portal's own count limits it.
+  const count = Number(headings("numberofmetering")?.cells[1]);
+  const lastLine = count > 0 ? Math.min(table.lastLine ?? Infinity, firstLine + count - 1) : table.lastLine;
+
+  return {
+    rows: { ...table, firstLine, lastLine },
+    timeZone: EDA_TIME_ZONE,
+    startAt: [0],
+    lengths: "quarterHours",
+    hasTallHeader: true,
+    extraCells: "ignored",
+    withoutTime: (cells) => (isTimed(cells) ? "invalid" : "remark"),
+    points: points.map(({ columns: _, ...name }) => name),
+    valuesOf: (row, time) => {
+      const hasFactors = factorsApplyAt(time);
+      return points.map((point) => valuesOf(point, row, hasFactors, reading));
+    },
+    finish: (series) => {
+      checkSums(points, headings("spaltensumme"), reading);
+      return series;
+    },
+  };
 }
 
-function pointsOf({ line, values: ids }: SheetRow, headings: Headings, reading: Reading): readonly Point[] {
+/** The order of day and month is not known yet. In doubt the factors apply, so that an empty cell is missing. */
+function factorsApplyAt({ date }: RowTime): boolean {
+  return DATE_READERS.map((read) => read(date)).some((day) => "value" in day && day.value >= FACTORS_FROM);
+}
+
+function pointsOf({ line, cells: ids }: Row, headings: Headings, reading: Reading): readonly Point[] {
   const codes = headings("metercode");
   const directions = headings("energydirection");
   const holders = headings("name");
@@ -98,14 +106,14 @@ function pointsOf({ line, values: ids }: SheetRow, headings: Headings, reading: 
     throw reading.invalid(line, msg`the heading row "Metercode" or "Energy direction" is missing`);
 
   const points = new Map<string, Point>();
-  for (let at = 1; at < Math.max(ids.length, codes.values.length); at += 1) {
+  for (let at = 1; at < Math.max(ids.length, codes.cells.length); at += 1) {
     const id = ids[at] ?? "";
-    const code = codes.values[at] ?? "";
-    const length = lengths?.values[at] ?? "";
+    const code = codes.cells[at] ?? "";
+    const length = lengths?.cells[at] ?? "";
     if (/^(MM|TOTAL)$/i.test(id) || id + code === "") continue;
 
     const point = pointOf(id, line, reading);
-    const direction = EDA_DIRECTIONS.get(plainHeading(directions.values[at] ?? ""));
+    const direction = EDA_DIRECTIONS.get(plainHeading(directions.cells[at] ?? ""));
     const [known, quantity, usual] = METER_CODES.find(([start]) => start.test(plainHeading(code))) ?? [];
 
     // The direction and the meter code say the same thing twice. If they disagree, one of them was misread.
@@ -116,7 +124,7 @@ function pointsOf({ line, values: ids }: SheetRow, headings: Headings, reading: 
       );
 
     const key = `${point} ${direction}`;
-    const found = points.get(key) ?? { point, direction, holder: holders?.values[at] || null, columns: {} };
+    const found = points.get(key) ?? { point, direction, holder: holders?.cells[at] || null, columns: {} };
     points.set(key, found);
 
     // An unknown column is named in a warning. A known one that is not needed is skipped.
@@ -139,18 +147,18 @@ function pointsOf({ line, values: ids }: SheetRow, headings: Headings, reading: 
 
 function valuesOf(
   { direction, columns }: Point,
-  { line, values }: SheetRow,
+  { line, cells }: Row,
   hasFactors: boolean,
   reading: Reading,
 ): RowValues {
   let quality = MEASURED;
   const read = (column: Column | undefined): number => {
-    const milliWh = column === undefined ? Number.NaN : energyOf(values[column.at], line, reading);
+    const milliWh = column === undefined ? Number.NaN : energyOf(cells[column.at], line, reading);
     if (column === undefined || Number.isNaN(milliWh)) return milliWh;
     column.sum += milliWh;
     if (!column.hasQuality) return milliWh;
-    if (marksMissing(values[column.at + 1])) return Number.NaN;
-    quality = Math.max(quality, qualityOf(values[column.at + 1], line, reading));
+    if (marksMissing(cells[column.at + 1])) return Number.NaN;
+    quality = Math.max(quality, qualityOf(cells[column.at + 1], line, reading));
     return milliWh;
   };
   const metered = read(columns.metered);
@@ -163,12 +171,11 @@ function valuesOf(
 }
 
 /** Warns if rows were removed or changed after the portal had added up its columns. */
-function checkSums(points: readonly Point[], sums: SheetRow | undefined, reading: Reading): void {
+function checkSums(points: readonly Point[], sums: Row | undefined, reading: Reading): void {
   if (sums === undefined) return;
   const differs = (column: Column | undefined) =>
     column !== undefined &&
-    Math.abs(signedEnergyOf(sums.values[column.at], sums.line, reading) - column.sum) >
-      SUM_TOLERANCE_MILLI_WH;
+    Math.abs(signedEnergyOf(sums.cells[column.at], sums.line, reading) - column.sum) > SUM_TOLERANCE_MILLI_WH;
   for (const { point, columns } of points)
     if ([columns.metered, columns.bought, columns.eligibleUnsold].some(differs))
       reading.warn(

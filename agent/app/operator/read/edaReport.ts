@@ -4,15 +4,17 @@
  * @source docs/reference/operator-files.md
  */
 
-import { laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
+import type { Table } from "../../../input/series/findTable.ts";
+import { quoted } from "../../../input/series/seriesFile.ts";
+import type { Row } from "../../../input/series/sheets.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
-import type { SheetRow } from "../../../input/workbook.ts";
-import type { PointSeries } from "../operatorFile.ts";
-import { energyOf, marksMissing, PROVISIONAL, pointOf, qualityOf, timeReader } from "./cells.ts";
+import type { PointDirection } from "../operatorFile.ts";
+import { energyOf, MEASURED, marksMissing, PROVISIONAL, pointOf, qualityOf } from "./cells.ts";
 import { EDA_DIRECTIONS, EDA_TIME_ZONE } from "./eda.ts";
-import { quoted, type Reading, type TableLayout } from "./reading.ts";
-import { SeriesRows } from "./seriesRows.ts";
+import type { RowValues } from "./pointRows.ts";
+import type { PointTable, TableLayout } from "./pointTable.ts";
+import type { Reading } from "./reading.ts";
 
 /** A part of the heading of each column, without its spaces and accents. */
 const HEADINGS = {
@@ -29,47 +31,67 @@ export const EDA_REPORT: TableLayout = {
   layout: "eda",
   isHeader: (cells) =>
     Object.values(HEADINGS).every((part) => cells.some((cell) => plainHeading(cell).includes(part))),
-  read: readReport,
+  describe,
 };
 
-async function readReport(
-  header: SheetRow,
-  rows: AsyncIterable<SheetRow>,
-  reading: Reading,
-): Promise<readonly PointSeries[]> {
-  const headings = header.values.map(plainHeading);
-  const timeOf = timeReader(EDA_TIME_ZONE, reading);
-  const points = new Map<string, SeriesRows>();
-  for await (const { line, values } of rows) {
-    const cell = (column: keyof typeof HEADINGS) =>
-      values[headings.findIndex((heading) => heading.includes(HEADINGS[column]))] ?? "";
-    if (!/^AT\s*\d/i.test(cell("point"))) {
-      // The portal explains its columns in the row below their headings.
-      if (line > header.line + 1) reading.warn(msg`A row without a metering point was not read`, line);
-      continue;
-    }
-    const point = pointOf(cell("point"), line, reading);
-    const direction = EDA_DIRECTIONS.get(plainHeading(cell("direction")));
-    if (direction === undefined)
-      throw reading.invalid(line, msg`${quoted(cell("direction"))} is not a direction`);
-    const [first = "", last = ""] = cell("period").split(/\p{Pd}/u);
-    const from = timeOf(first, line);
-    const to = timeOf(laterDate(timeOf(last, line).date, 1), line);
-    if (to.atMs <= from.atMs) throw reading.invalid(line, msg`the row does not end after it begins`);
-    const isMissing = marksMissing(cell("quality"));
-    const quality = (isMissing ? "" : cell("quality"))
-      .split(",")
-      .reduce(
-        (worst, code) => Math.max(worst, qualityOf(code.trim(), line, reading)),
-        plainHeading(cell("status")) === "vollstandig" ? 0 : PROVISIONAL,
-      );
-    const series =
-      points.get(point + direction) ?? new SeriesRows([{ point, direction, holder: null }], reading);
-    reading.checkSize(points.set(point + direction, series).size, 0);
-    const shared = isMissing ? Number.NaN : energyOf(cell(direction), line, reading);
-    series.add(line, from, () => to.instantsMs[0] as number, [
-      { metered: Number.NaN, eligible: Number.NaN, shared, quality },
-    ]);
+function describe(table: Table, reading: Reading): PointTable {
+  const headings = table.header.map(plainHeading);
+  const cellOf = (cells: Row["cells"], column: keyof typeof HEADINGS) =>
+    cells[headings.findIndex((heading) => heading.includes(HEADINGS[column]))] ?? "";
+  const hasPoint = (cells: Row["cells"]) => /^AT\s*\d/i.test(cellOf(cells, "point"));
+
+  const directionOf = ({ line, cells }: Row) => {
+    const direction = EDA_DIRECTIONS.get(plainHeading(cellOf(cells, "direction")));
+    if (direction !== undefined) return direction;
+    throw reading.invalid(line, msg`${quoted(cellOf(cells, "direction"))} is not a direction`);
+  };
+
+  /** Adds the first and the last day of each period as two columns. */
+  async function* rowsFrom(firstLine: number): AsyncGenerator<Row> {
+    // The portal explains its columns in the row below their headings.
+    for await (const { line, cells } of table.rowsFrom(firstLine))
+      if (hasPoint(cells) || line > table.headerLine + 1)
+        yield {
+          line,
+          cells: [...headings.map((_, at) => cells[at] ?? ""), ...cellOf(cells, "period").split(/\p{Pd}/u)],
+        };
   }
-  return [...points.values()].flatMap((series) => series.finish()).map((one) => ({ ...one, metered: null }));
+
+  return {
+    rows: { ...table, rowsFrom },
+    timeZone: EDA_TIME_ZONE,
+    startAt: [headings.length],
+    endAt: headings.length + 1,
+    lengths: "periods",
+    endsOnLastDay: true,
+    extraCells: "ignored",
+    isSkipped: (cells) => !hasPoint(cells),
+    withoutTime: () => "invalid",
+    points: (row) => [
+      {
+        point: pointOf(cellOf(row.cells, "point"), row.line, reading),
+        direction: directionOf(row),
+        holder: null,
+      },
+    ],
+    valuesOf: (row) => [totalOf(row.line, (column) => cellOf(row.cells, column), directionOf(row), reading)],
+    finish: (series) => series.map((one) => ({ ...one, metered: null })),
+  };
+}
+
+function totalOf(
+  line: number,
+  cell: (column: keyof typeof HEADINGS) => string,
+  direction: PointDirection,
+  reading: Reading,
+): RowValues {
+  const isMissing = marksMissing(cell("quality"));
+  const quality = (isMissing ? "" : cell("quality"))
+    .split(",")
+    .reduce(
+      (worst, code) => Math.max(worst, qualityOf(code.trim(), line, reading)),
+      plainHeading(cell("status")) === "vollstandig" ? MEASURED : PROVISIONAL,
+    );
+  const shared = isMissing ? Number.NaN : energyOf(cell(direction), line, reading);
+  return { metered: Number.NaN, eligible: Number.NaN, shared, quality };
 }

@@ -7,11 +7,13 @@
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import { MINUTE_MS } from "../../../core/units.ts";
 import { msg } from "../../../input/message.ts";
+import { quoted } from "../../../input/series/seriesFile.ts";
+import { readTime } from "../../../input/typedTime.ts";
 import { elementsAt, readXml, textAt, type XmlElement } from "../../../input/xmlElements.ts";
 import type { OperatorFile, PointSeries } from "../operatorFile.ts";
 import { virtualPoints } from "../virtualPoints.ts";
-import { ESTIMATED, energyOf, MEASURED, PROVISIONAL, pointOf, timeReader } from "./cells.ts";
-import { quoted, type Reading } from "./reading.ts";
+import { ESTIMATED, energyOf, MEASURED, PROVISIONAL, pointOf } from "./cells.ts";
+import type { Reading } from "./reading.ts";
 
 /** Null is the energy that was not shared, which follows from the other two. */
 const PRODUCTS = new Map<string, "metered" | "shared" | null>([
@@ -24,6 +26,8 @@ const CONDITIONS = new Map([
   ["56", ESTIMATED],
   ["21", PROVISIONAL],
 ]);
+/** Communities did not exist earlier, so a time in another century is a fault. */
+const YEARS = /^20/;
 const CANCELLATION = "1";
 const REPLACEMENT = "5";
 const ORIGINAL = "9";
@@ -56,7 +60,7 @@ export function* readSdat(
   const messages: Message[] = [];
   let blockCount = 0;
   const countBlock = () => {
-    if (++blockCount > MAX_BLOCKS) throw reading.refuse(msg`has more than ${MAX_BLOCKS} blocks`, "size");
+    if (++blockCount > MAX_BLOCKS) throw reading.refused("size", msg`has more than ${MAX_BLOCKS} blocks`);
   };
   for (const document of documents) {
     messages.push(yield* messageOf(document, reading, countBlock));
@@ -65,7 +69,10 @@ export function* readSdat(
   messages.sort((one, other) => one.createdMs - other.createdMs);
   const isCancellation = messages.some((message) => message.isCancellation);
   if (isCancellation && !messages.every((message) => message.isCancellation))
-    throw reading.refuse(msg`has both values and cancellations, which must be imported separately`);
+    throw reading.refused(
+      "invalid",
+      msg`has both values and cancellations, which must be imported separately`,
+    );
   const points = new Map<string, DatedBlock[]>();
   for (const block of messages.flatMap(({ blocks, createdMs }) =>
     blocks.map((one) => ({ ...one, createdMs })),
@@ -75,7 +82,8 @@ export function* readSdat(
   }
   // A series has one period, which would also withdraw the time between two cancelled periods.
   if (isCancellation && [...points.values()].some((blocks) => new Set(blocks.map(periodOf)).size > 1))
-    throw reading.refuse(
+    throw reading.refused(
+      "invalid",
       msg`cancels several periods of one metering point, which must be imported separately`,
     );
   const series = yield* mapPausably([...points.values()], (blocks) => seriesOf(blocks, reading), {
@@ -94,8 +102,6 @@ function* messageOf(
   countBlock: () => void,
 ): Pausable<Message> {
   const reading = whole.within(name);
-  const timeOf = timeReader("UTC", reading);
-  const instantAt = (element: XmlElement, path: string) => timeOf(textAt(element, path), element.line).atMs;
   const blocks: Block[] = [];
   let header: Omit<Message, "blocks"> | undefined;
   let seen = noObservations();
@@ -103,7 +109,7 @@ function* messageOf(
     const status = textAt(element, "Status");
     if (![CANCELLATION, REPLACEMENT, ORIGINAL].includes(status))
       throw reading.invalid(element.line, msg`the message has the unknown status ${quoted(status)}`);
-    header = { createdMs: instantAt(element, "Creation"), isCancellation: status === CANCELLATION };
+    header = { createdMs: instantAt(element, "Creation", reading), isCancellation: status === CANCELLATION };
   };
   const Observation = (element: XmlElement) => {
     reading.checkSize(0, seen.places.length + 1);
@@ -116,19 +122,27 @@ function* messageOf(
   };
   const MeteringData = (element: XmlElement) => {
     countBlock();
-    const startMs = instantAt(element, "Interval/StartDateTime");
-    const endMs = instantAt(element, "Interval/EndDateTime");
+    const startMs = instantAt(element, "Interval/StartDateTime", reading);
+    const endMs = instantAt(element, "Interval/EndDateTime", reading);
     blocks.push(blockOf(element, { startMs, endMs, ...seen }, reading));
     seen = noObservations();
   };
-  yield* readXml(bytes, { InstanceDocument, Observation, MeteringData }, reading.refuse);
-  if (header === undefined) throw reading.refuse(msg`has no element InstanceDocument`);
+  yield* readXml(bytes, { InstanceDocument, Observation, MeteringData }, reading.refuseArchive);
+  if (header === undefined) throw reading.refused("invalid", msg`has no element InstanceDocument`);
   const keys = blocks.flatMap((block) =>
     block.product ? `${block.point} ${block.direction} ${block.product} ${periodOf(block)}` : [],
   );
   if (new Set(keys).size < keys.length)
-    throw reading.refuse(msg`has two blocks for one point, product and period`);
+    throw reading.refused("invalid", msg`has two blocks for one point, product and period`);
   return { ...header, blocks };
+}
+
+/** A time without an offset is in UTC. */
+function instantAt(element: XmlElement, path: string, reading: Reading): number {
+  const text = textAt(element, path);
+  const read = readTime(text.replace(/(?<=:\d\d[+-]\d\d)(?=\d\d$)/, ":"));
+  if ("value" in read && YEARS.test(read.value.date)) return read.value.atMs;
+  throw reading.invalid(element.line, msg`${quoted(text)} is not a valid time`);
 }
 
 function noObservations(): Record<"places" | "values" | "qualities", number[]> {
@@ -180,7 +194,7 @@ function seriesOf(blocks: readonly DatedBlock[], reading: Reading): PointSeries 
   const startMs = blocks.reduce((first, block) => Math.min(first, block.startMs), Infinity);
   const length = (blocks.reduce((last, block) => Math.max(last, block.endMs), 0) - startMs) / stepMs;
   if (blocks.some((block) => block.stepMs !== stepMs || (block.startMs - startMs) % stepMs !== 0))
-    throw reading.refuse(msg`has intervals of ${point} that do not fit each other`);
+    throw reading.refused("invalid", msg`has intervals of ${point} that do not fit each other`);
   reading.reserve(length);
   const createdMs = new Float64Array(length);
   const valuesOf = (product: Block["product"]) => {

@@ -3,9 +3,12 @@
 import { MAX_PRICE } from "../../../core/codec.ts";
 import { floorDivided } from "../../../core/integers.ts";
 import { type PricePerKwh, pricePerKwh } from "../../../core/units.ts";
+import { currenciesIn, unitColumn, unitInTitles } from "../../../input/series/labels.ts";
+import { NO_VALUE } from "../../../input/series/numbers.ts";
+import { quoted } from "../../../input/series/seriesFile.ts";
+import type { Row } from "../../../input/series/sheets.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
-import { currenciesIn, unitColumn, unitInTitles } from "../../../input/tableLabels.ts";
-import { fileFault, NO_PRICE, NUMERIC, type PriceRow, type PriceTable, quotedCell } from "./table.ts";
+import { NUMERIC, type PriceTable } from "./table.ts";
 
 /** The units of a market price: the currency per MWh or per kWh, or its hundredth per kWh. */
 export const PRICE_UNITS = ["MWh", "kWh", "ct"] as const;
@@ -30,7 +33,7 @@ const MARKS: readonly Mark[] = [".", ","];
  * @throws ConfigError `TABLE_INVALID` if no single column fits
  */
 export function priceColumn(table: PriceTable, wanted: string | undefined, currency: string): number {
-  const { path, headings, times, rows } = table;
+  const { file, headings, headerLine: line, columns: times, rows } = table;
   const isNumber = (cell: string) =>
     MARKS.some((mark) => NUMBER[mark].test(digitsOf(cell))) && NUMERIC.test(cell);
   const numeric = headings.flatMap((_, at) =>
@@ -45,16 +48,14 @@ export function priceColumn(table: PriceTable, wanted: string | undefined, curre
   if (found[0] !== undefined && found.length === 1) return found[0];
 
   // edso does not guess between columns, because the wrong one would still give plausible prices.
-  const line = Math.max(1, (rows[0]?.line ?? 1) - 1);
   if (numeric.length === 0)
-    throw fileFault(path, line, "has no column of prices", "write each price as a number, such as 106.45");
-  const listed = (found.length > 0 ? found : numeric).map(
-    (at) => `${at + 1} ${quotedCell(headings[at] ?? "")}`,
-  );
-  throw fileFault(
-    path,
+    throw file.invalid(line, "there is no column of prices", "write each price as a number, such as 106.45");
+  const listed = (found.length > 0 ? found : numeric).map((at) => `${at + 1} ${quoted(headings[at] ?? "")}`);
+  throw file.invalid(
     line,
-    found.length > 0 ? "has several columns of prices" : `has no prices under ${quotedCell(wanted ?? "")}`,
+    found.length > 0
+      ? "there are several columns of prices"
+      : `there are no prices under ${quoted(wanted ?? "")}`,
     `add --column with the number or the heading of one: ${listed.join(", ")}`,
   );
 }
@@ -76,7 +77,7 @@ function unitIn(heading: string): PriceUnit | null {
 
 /** Returns the unit that the heading, the cells, a column of units or the titles state for a column, or null. */
 export function statedUnit(table: PriceTable, at: number): PriceUnit | null {
-  const { path, headings, titles, rows } = table;
+  const { file, headings, titles, rows } = table;
   const inHeading = unitIn(headings[at] ?? "");
   const unitAt = inHeading === null ? unitColumn(headings, at) : -1;
   const seen = new Set<string>();
@@ -85,12 +86,7 @@ export function statedUnit(table: PriceTable, at: number): PriceUnit | null {
     const text = `${cells[unitAt] ?? ""} ${suffixOf(cells[at])}`;
     const own = seen.has(text) ? null : unitIn(`price ${text}`);
     if (own !== null && own !== (unit ?? own))
-      throw fileFault(
-        path,
-        line,
-        `changes to the unit ${quotedCell(text.trim())}`,
-        "give all prices in one unit",
-      );
+      throw file.invalid(line, `the unit changes to ${quoted(text.trim())}`, "give all prices in one unit");
     seen.add(text);
     unit ??= own;
   }
@@ -103,7 +99,7 @@ export function statedUnit(table: PriceTable, at: number): PriceUnit | null {
  * @throws ConfigError `TABLE_INVALID`
  */
 export function checkCurrency(
-  { path, titles, headings, rows }: PriceTable,
+  { file, titles, headings, rows }: PriceTable,
   at: number,
   currency: string,
 ): void {
@@ -119,10 +115,9 @@ export function checkCurrency(
     .filter((named) => named.length > 0 && !named.includes(currency))
     .map((named) => [...new Set(named)].join(" or "))[0];
   if (other !== undefined)
-    throw fileFault(
-      path,
+    throw file.invalid(
       rows[0]?.line ?? 1,
-      `has prices in ${other}, but the street's currency is ${currency}`,
+      `the prices are in ${other}, but the street's currency is ${currency}`,
       `convert the prices to ${currency}, and change the heading`,
     );
 }
@@ -137,22 +132,21 @@ export function priceReader(
   table: PriceTable,
   at: number,
   unit: PriceUnit,
-): (row: PriceRow) => PricePerKwh | null {
+): (row: Row) => PricePerKwh | null {
   const mark = decimalMark(table, at);
   return ({ line, cells }) => {
     const cell = cells[at] ?? "";
-    if (NO_PRICE.test(cell)) return null;
+    if (NO_VALUE.test(cell)) return null;
     const [, whole = "", part = "", exponent = "0"] = NUMBER[mark].exec(digitsOf(cell)) ?? [];
-    const fault = (what: string, fix: string) =>
-      fileFault(table.path, line, `has the ${what} ${quotedCell(cell)}`, fix);
+    const fault = (what: string, fix: string) => table.file.invalid(line, `${quoted(cell)} is ${what}`, fix);
     if (whole + part === "")
-      throw fault("invalid price", `write it like the other prices, such as 106${mark}45`);
+      throw fault("not a valid price", `write it like the other prices, such as 106${mark}45`);
     const shift = Number(exponent) - part.length;
     const scaled =
       BigInt(whole.replace(/[.,]/g, "") + part) * MICRO_PER_KWH[unit] * 10n ** BigInt(Math.max(0, shift));
     const divisor = 10n ** BigInt(Math.max(0, -shift));
     const size = floorDivided(2n * scaled + divisor, 2n * divisor);
-    if (size > MAX_PRICE) throw fault("impossibly high price", "correct it");
+    if (size > MAX_PRICE) throw fault("an impossibly high price", "correct it");
     return pricePerKwh(/^[^\d]*[-\u2212\u2013(]|-$/.test(cell) ? -size : size);
   };
 }
@@ -202,8 +196,8 @@ function digitsOf(cell: string): string {
     .trim();
 }
 
-function decimalMark({ path, rows }: PriceTable, at: number): Mark {
-  const priced = rows.filter(({ cells }) => !NO_PRICE.test(cells[at] ?? ""));
+function decimalMark({ file, rows }: PriceTable, at: number): Mark {
+  const priced = rows.filter(({ cells }) => !NO_VALUE.test(cells[at] ?? ""));
   const marked = priced.filter(({ cells }) => /[.,]/.test(cells[at] ?? ""));
   const [point = 0, comma = 0] = MARKS.map(
     (mark) => marked.filter(({ cells }) => NUMBER[mark].test(digitsOf(cells[at] ?? ""))).length,
@@ -212,10 +206,9 @@ function decimalMark({ path, rows }: PriceTable, at: number): Mark {
   // Prices in cents always have three decimals, but a market price is rarely in the thousands all day.
   const first = marked[0].cells[at] ?? "";
   if (marked.length === priced.length) return first.includes(",") ? "," : ".";
-  throw fileFault(
-    path,
+  throw file.invalid(
     marked[0].line,
-    `has the price ${quotedCell(first)}, in which the mark could separate decimals or thousands`,
+    `the separator in ${quoted(first)} could mark decimals or thousands`,
     "write it with two or four decimal places",
   );
 }

@@ -5,16 +5,21 @@
 
 import { shortCoins } from "../../../core/market/coins.ts";
 import type { TimedPrice } from "../../../core/market/priceSpans.ts";
+import type { PricePerKwh } from "../../../core/units.ts";
 import { readInputFile } from "../../../files/inputFile.ts";
 import { columnUse } from "../../../input/columnReport.ts";
-import { sheetTexts } from "../../../input/downloadFile.ts";
-import { plainHeading } from "../../../input/tableFile.ts";
-import type { Marks } from "../../../input/tableLabels.ts";
+import { ConfigError } from "../../../input/configError.ts";
+import { findInSheets } from "../../../input/series/findTable.ts";
+import type { Marks } from "../../../input/series/labels.ts";
+import { readSeries, type Series, type SeriesLayout } from "../../../input/series/readSeries.ts";
+import { DAY_MINUTES } from "../../../input/series/rowTimes.ts";
+import { type FileKind, quoted, SeriesFile } from "../../../input/series/seriesFile.ts";
+import { type Row, sheetsOf } from "../../../input/series/sheets.ts";
+import { plainHeading, tableFault } from "../../../input/tableFile.ts";
 import { type Zone, zoneNamed } from "../../../input/timestamps.ts";
 import type { DateOrder } from "../../../input/valueParsers.ts";
 import { checkCurrency, type PriceUnit, priceColumn, priceReader, statedUnit } from "./column.ts";
-import { fileFault, type PriceTable, priceTableOf, quotedCell } from "./table.ts";
-import { timedPricesOf } from "./times.ts";
+import { type FoundTable, type PriceTable, priceTableIn } from "./table.ts";
 
 /** What is known about the street, and what the user has said about the file. */
 export type PriceFileOptions = {
@@ -46,6 +51,18 @@ export type PriceFile = {
 
 /** SMARD's export of a year of quarter hours for all countries takes 5 MB. */
 const MAX_FILE_BYTES = 16 * 1_048_576;
+/** Every cell stays in memory. This bounds a workbook as the size of the file bounds CSV. */
+const MAX_CELLS = MAX_FILE_BYTES / 2;
+const OTHER_SEQUENCE = /[2-9]|1\d/;
+const PRICE_FILE: FileKind = {
+  maxLines: MAX_CELLS,
+  maxLineCharacters: MAX_FILE_BYTES,
+  refusesCutRow: false,
+  errorOf: (path, { line, why, fix = "correct the file, or download it again", optionFix = fix }) => {
+    const message = line === undefined ? why : `cannot be read: ${why}`;
+    return new ConfigError("TABLE_INVALID", path, [tableFault(line ?? 1, "", message, optionFix)]);
+  },
+};
 /**
  * A wrong unit changes prices by a factor of 100 or 1,000. Half of a file's prices never exceed the household
  * tariff by the first factor, and its highest price is never below the tariff by the second.
@@ -58,33 +75,48 @@ const IMPLAUSIBLE = { above: 5n, below: 100n } as const;
  * @throws FileError as `readInputFile`; ConfigError `TABLE_INVALID`
  */
 export async function readPriceFile(path: string, options: PriceFileOptions): Promise<PriceFile> {
-  const sheets = await sheetTexts(path, await readInputFile(path, MAX_FILE_BYTES));
-  const table = firstAuction(priceTableOf(path, sheets, options.fileZone !== undefined));
-  const line = table.rows[0]?.line ?? 1;
+  const file = new SeriesFile(path, PRICE_FILE);
+  const { sheets } = await sheetsOf(file, await readInputFile(path, MAX_FILE_BYTES));
+  const { found } =
+    findInSheets(file, sheets, (views) => priceTableIn(views, options.fileZone !== undefined)) ?? {};
+  if (found === undefined)
+    throw file.refused(
+      "format",
+      "has no row with a time and a price",
+      "write rows such as 2027-01-31 18:00;106,45",
+    );
+
+  // Only all rows together show which column has the prices, and how they are written.
+  const layout = seriesLayoutOf(found, options);
+  const { rows, series } = await readRows(found, layout);
+  const table = { ...found, rows };
   const at = priceColumn(table, options.column, options.currency);
   const column = table.headings[at] || `number ${at + 1}`;
   const unit = options.unit ?? statedUnit(table, at);
   if (unit === null)
-    throw fileFault(
-      path,
-      line,
-      `names no unit for the column ${quotedCell(column)}`,
+    throw file.refused(
+      "invalid",
+      `names no unit for the column ${quoted(column)}`,
       "add --unit MWh, --unit kWh or --unit ct",
     );
   checkCurrency(table, at, options.currency);
-  const timeHeading = table.times.at.map((one) => table.headings[one]).join(" ");
-  const zone = options.fileZone ?? table.times.zone ?? zoneNamed(options.timeZone);
-  // ENTSO-E calls its times MTU, and always writes the day first.
-  const dates = options.dates ?? (/^MTU\b/.test(timeHeading) ? "dmy" : undefined);
-  const { prices, marks, hasOffsets } = timedPricesOf(table, {
-    zone,
-    dates,
-    priceOf: priceReader(table, at, unit),
-  });
+
+  const prices = timedPrices(table, series, priceReader(table, at, unit));
   const fault = sizeFault(prices, unit, options);
   if (fault !== null)
-    throw fileFault(path, line, fault, "check the unit, and add --unit MWh, --unit kWh or --unit ct");
-  return { prices, column, ...otherColumns(table, at), unit, marks, zone: hasOffsets ? null : zone.name };
+    throw file.refused("invalid", fault, "check the unit, and add --unit MWh, --unit kWh or --unit ct");
+
+  const isLocal = series.groups
+    .get(rows)
+    ?.some(({ offsetMinutes, lengthMinutes }) => offsetMinutes === null && lengthMinutes !== DAY_MINUTES);
+  return {
+    prices,
+    column,
+    ...otherColumns(table, at),
+    unit,
+    marks: series.marks,
+    zone: isLocal ? layout.zone.name : null,
+  };
 }
 
 /** Returns a unit as it is written after a price, such as `EUR/MWh`. */
@@ -92,8 +124,71 @@ export function unitText(unit: PriceUnit, currency: string): string {
   return unit === "ct" ? "ct/kWh" : `${currency}/${unit}`;
 }
 
+function seriesLayoutOf(table: FoundTable, options: PriceFileOptions): SeriesLayout {
+  const { columns, headings } = table;
+  // ENTSO-E calls its times MTU, and always writes the day first.
+  const isEntsoe = /^MTU\b/.test(headings[columns.at[0] ?? 0] ?? "");
+  return {
+    ...table,
+    zone: options.fileZone ?? columns.zone ?? zoneNamed(options.timeZone),
+    dates: { given: options.dates ?? (isEntsoe ? "dmy" : undefined) },
+    lengths: "daily",
+    repeats: "countOnce",
+    skippedHour: "copies",
+    extraCells: "remarks",
+  };
+}
+
+/** Returns the rows of the European day-ahead auction. ENTSO-E gives it the sequence 1 where a zone has two. */
+async function readRows(table: FoundTable, layout: SeriesLayout) {
+  const sequenceAt = table.headings.map(plainHeading).indexOf("sequence");
+  const rows: Row[] = [];
+  let otherAuction: Row | undefined;
+  let cellCount = 0;
+  const series = await readSeries<readonly Row[]>(table, layout, (row) => {
+    cellCount += row.cells.length;
+    if (cellCount > MAX_CELLS) throw table.file.refused("size", `has more than ${MAX_CELLS} cells`);
+    if (OTHER_SEQUENCE.test(row.cells[sequenceAt] ?? "")) {
+      otherAuction ??= row;
+      return null;
+    }
+    rows.push(row);
+    return rows;
+  });
+
+  if (rows.length > 0 || otherAuction === undefined) return { rows, series };
+  throw table.file.invalid(
+    otherAuction.line,
+    `its prices are those of ${quoted(otherAuction.cells[sequenceAt] ?? "")}, which is another auction than the European day-ahead auction`,
+    "export the file again when it has Sequence 1, or take the prices from SMARD or Energy-Charts",
+  );
+}
+
+function timedPrices(
+  { file, rows }: PriceTable,
+  series: Series<readonly Row[]>,
+  priceOf: (row: Row) => PricePerKwh | null,
+): readonly TimedPrice[] {
+  const closing = series.groups
+    .get(rows)
+    ?.find(({ minuteOfDay, number }) => minuteOfDay === DAY_MINUTES && number === undefined);
+  if (series.marks === "start" && closing !== undefined)
+    throw file.invalid(
+      closing.line,
+      "it has the time 24:00, so its times mark the end of each price",
+      "give the start of each price, or head the column with the word end",
+    );
+
+  const priceAt = (row: number) => priceOf(rows[row] as Row);
+  const { slots } = series.timelineOf(rows, (row) => [Number(priceAt(row) ?? Number.NaN)]);
+  return slots.flatMap(({ row, startMs, lengthMs }) => {
+    const price = priceAt(row);
+    return price === null ? [] : { startMs, endMs: startMs + lengthMs, price };
+  });
+}
+
 function otherColumns(
-  { headings, times: { at: timeAt }, rows }: PriceTable,
+  { headings, columns: { at: timeAt }, rows }: PriceTable,
   priceAt: number,
 ): Pick<PriceFile, "timeColumns" | "ignored"> {
   const headingAt = (at: number) => columnUse(headings[at] ?? "", at, null).heading;
@@ -103,16 +198,6 @@ function otherColumns(
     timeColumns: timeAt.map(headingAt),
     ignored: [...headings.keys()].filter(isIgnored).map(headingAt),
   };
-}
-
-/** ENTSO-E lists two auctions for some zones. The one with the lowest sequence is the European day-ahead auction. */
-function firstAuction(table: PriceTable): PriceTable {
-  const at = table.headings.findIndex((heading) => plainHeading(heading) === "sequence");
-  const [first] = [...new Set(table.rows.map(({ cells }) => cells[at] ?? ""))]
-    .filter((text) => /\d/.test(text))
-    .sort();
-  const rows = table.rows.filter(({ cells }) => cells[at] === first || !/\d/.test(cells[at] ?? ""));
-  return { ...table, rows };
 }
 
 function sizeFault(

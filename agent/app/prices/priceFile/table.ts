@@ -1,39 +1,28 @@
 /**
- * Finds the rows and the headings in a file of market prices. It goes by the content of the cells, so it needs
+ * Finds the table in a file of market prices. It goes by the content of the cells, so it needs
  * no list of the headings that exchanges and portals use.
  */
 
-import { ConfigError } from "../../../input/configError.ts";
-import { isShifted, type SheetText } from "../../../input/downloadFile.ts";
+import type { Table } from "../../../input/series/findTable.ts";
+import { currenciesIn, type Labels, marksIn, wordsOf, zoneIn } from "../../../input/series/labels.ts";
+import { NO_VALUE } from "../../../input/series/numbers.ts";
+import type { SeriesLayout } from "../../../input/series/readSeries.ts";
 import {
   HOUR_HEADING,
   isDated,
-  type RowTime,
   rowTimeOf,
   type TimeColumns,
   timeColumnsOf,
-  timeText,
-} from "../../../input/rowTimes.ts";
-import { cellsOf, MAX_TITLE_ROWS, SEPARATORS, tableFault } from "../../../input/tableFile.ts";
-import { currenciesIn, type Labels, marksIn, wordsOf, zoneIn } from "../../../input/tableLabels.ts";
-
-export type PriceRow = {
-  readonly line: number;
-  readonly cells: readonly string[];
-  readonly time: RowTime;
-};
+} from "../../../input/series/rowTimes.ts";
+import type { Row, View } from "../../../input/series/sheets.ts";
+import { normalisedCell } from "../../../input/tableFile.ts";
 
 /** Its headings are empty if the file has no header. A row of units is appended to them. */
-export type PriceTable = Labels & {
-  readonly path: string;
-  readonly times: TimeColumns;
-  readonly rows: readonly PriceRow[];
-};
+export type FoundTable = Table & Pick<SeriesLayout, "columns" | "isSkipped" | "withoutTime">;
 
-type Line = { readonly line: number; readonly cells: readonly string[] };
+/** A table, and its rows that have a time. */
+export type PriceTable = FoundTable & { readonly rows: readonly Row[] };
 
-/** What the portals write for a price that is not known. */
-export const NO_PRICE = /^([-–—]*|n\/?[ae]|#n\/?[av]|nan|null|none)$/i;
 /** A cell that is meant as a number, even if it is not a valid one. */
 export const NUMERIC = /^[-+\u2212\u2013(]?\s*(\p{Sc}|[A-Z]{3})?\s*[-\u2212]?[.,]?\d[^:]*$/u;
 
@@ -45,48 +34,17 @@ const PART_OF_DAY = /^(H?\d{1,3}|\d\d? ?[-–] ?\d\d?|0\.\d+)$/i;
 const PERIOD_HEADING = /^(time|(uhr)?zeit|(settlement )?period[eo]?|interval|mtu)\b/i;
 
 /**
- * Returns the table of prices in a file, or in the one sheet of a workbook that has such a table.
+ * Returns the table of prices in a sheet, or undefined if it has no row with a time and a price.
  *
  * @param hasGivenZone true if the user named the zone of the times
- * @throws ConfigError `TABLE_INVALID`
  */
-export function priceTableOf(path: string, sheets: readonly SheetText[], hasGivenZone: boolean): PriceTable {
-  const [first, second] = sheets.flatMap(({ name, text }) => {
-    const table = tableIn(path, text.split("\n"), hasGivenZone);
-    return table === null ? [] : { name: quotedCell(name), table };
-  });
-  if (first === undefined)
-    throw fileFault(
-      path,
-      1,
-      "has no row with a time and a price",
-      "write rows such as 2027-01-31 18:00;106,45",
-    );
-  if (second === undefined) return first.table;
-  throw fileFault(
-    path,
-    1,
-    `has prices in the sheets ${first.name} and ${second.name}`,
-    "save the sheet to import as its own file",
-  );
-}
-
-/** Creates the error for a fault in a file of prices. The message follows the word "file". */
-export function fileFault(path: string, line: number, message: string, fix: string): ConfigError {
-  return new ConfigError("TABLE_INVALID", path, [tableFault(line, "", message, fix)]);
-}
-
-/** Quotes the beginning of a cell for a message. */
-export function quotedCell(cell: string): string {
-  return JSON.stringify(cell.slice(0, 60));
-}
-
-function tableIn(path: string, lines: readonly string[], hasGivenZone: boolean): PriceTable | null {
-  for (const separator of SEPARATORS) {
-    const top = linesOf(path, lines.slice(0, MAX_TITLE_ROWS), separator, "skip");
+export function priceTableIn(views: readonly View[], hasGivenZone: boolean): FoundTable | undefined {
+  for (const view of views) {
+    const top = view.top.map(normalisedRow);
     const first = firstRowOf(top);
     const sample = top[first];
     if (sample === undefined) continue;
+
     const titles = top.slice(0, first).map(({ cells }) => cells);
     const above = titles.filter((cells) => cells.length > 1 && !cells.some(isDated));
     const headings = headingsOf(above, sample.cells) ?? sample.cells.map(() => "");
@@ -95,39 +53,46 @@ function tableIn(path: string, lines: readonly string[], hasGivenZone: boolean):
       headings,
       sample: sample.cells,
     };
-    const times = timeColumnsOf(labels, timeColumns(headings, top.slice(first)), hasGivenZone);
-    const body = linesOf(path, lines, separator, "refuse").filter(({ line }) => line >= sample.line);
-    const table = { path, ...labels, times };
-    return { ...table, rows: rowsOf(table, body, titles, separator) };
+    const below = top.slice(first);
+    const columns = timeColumnsOf(labels, timeColumns(headings, below), hasGivenZone);
+
+    async function* rowsFrom(firstLine: number) {
+      for await (const row of view.rowsFrom(firstLine)) yield normalisedRow(row);
+    }
+    const place = { headerLine: Math.max(1, sample.line - 1), firstLine: sample.line };
+    return {
+      ...view,
+      ...labels,
+      ...place,
+      ...otherRows(titles, columns),
+      header: headings,
+      below,
+      columns,
+      rowsFrom,
+    };
   }
-  return null;
+  return undefined;
 }
 
-function linesOf(
-  path: string,
-  lines: readonly string[],
-  separator: string,
-  openQuote: "skip" | "refuse",
-): Line[] {
-  const found: Line[] = [];
-  for (let at = 0; at < lines.length; ) {
-    const row = cellsOf(lines, at, separator);
-    if (row === null && openQuote === "refuse")
-      throw fileFault(path, at + 1, "has an unclosed quote", "close or remove it");
-    const cells = (row?.cells ?? []).map((cell) =>
-      cell
-        .normalize("NFKC")
-        .replace(/\p{Cf}/gu, "")
-        .trim(),
-    );
-    if (cells.some((cell) => cell !== "")) found.push({ line: at + 1, cells });
-    at += row?.lineCount ?? 1;
-  }
-  return found;
+function normalisedRow({ line, cells }: Row): Row {
+  return { line, cells: cells.map(normalisedCell) };
+}
+
+/** Totals and notes may follow the prices, and joined files repeat their titles. */
+function otherRows(
+  titles: Labels["titles"],
+  { at: [dateAt = 0] }: TimeColumns,
+): Pick<FoundTable, "isSkipped" | "withoutTime"> {
+  const repeated = new Set(titles.map((cells) => cells.join()));
+  return {
+    isSkipped: (cells) => repeated.has(cells.join()) || (cells[0] ?? "").startsWith("#") || isRemark(cells),
+    withoutTime: (cells) =>
+      /^\d/.test(cells[dateAt] ?? "") || hasTimeAndPrice(cells) ? "invalid" : "footer",
+  };
 }
 
 /** Returns the index of the first row of data, or -1. That row may have an invalid price, or none. */
-function firstRowOf(top: readonly Line[]): number {
+function firstRowOf(top: readonly Row[]): number {
   const priced = top.findIndex(({ cells }) => hasTimeAndPrice(cells));
   const timeAt = top[priced]?.cells.findIndex(isDated);
   if (timeAt === undefined) return -1;
@@ -136,7 +101,7 @@ function firstRowOf(top: readonly Line[]): number {
 
 function hasTimeAndPrice(cells: readonly string[]): boolean {
   const isPrice = (cell: string) =>
-    cell !== "" && !isDated(cell) && (NUMERIC.test(cell) || NO_PRICE.test(cell));
+    cell !== "" && !isDated(cell) && (NUMERIC.test(cell) || NO_VALUE.test(cell));
   return cells.some(isDated) && cells.some(isPrice);
 }
 
@@ -151,7 +116,7 @@ function headingsOf(above: Labels["titles"], sample: readonly string[]): readonl
 }
 
 /** Chooses the column with the date, and the one with the time of day if that is separate. It prefers starts. */
-function timeColumns(headings: readonly string[], rows: readonly Line[]): readonly number[] {
+function timeColumns(headings: readonly string[], rows: readonly Row[]): readonly number[] {
   const where = (test: (cell: string, heading: string) => boolean) => {
     const all = (rows[0]?.cells ?? []).flatMap((cell, at) =>
       test(cell, wordsOf(headings[at] ?? "")) ? at : [],
@@ -175,40 +140,6 @@ function timeColumns(headings: readonly string[], rows: readonly Line[]): readon
     (cell, heading) => TIME_OF_DAY.test(cell) || (PART_OF_DAY.test(cell) && namesTime(heading)),
   );
   return clockAt === undefined || hasOwnTime ? [dateAt] : [dateAt, clockAt];
-}
-
-function rowsOf(
-  table: Omit<PriceTable, "rows">,
-  body: readonly Line[],
-  titles: Labels["titles"],
-  separator: string,
-): PriceRow[] {
-  const { path, headings, times } = table;
-  const [dateAt = 0] = times.at;
-  const headers = new Set(titles.map((cells) => cells.join()));
-  const lastDated = body.findLastIndex(
-    ({ cells }) => /^\d/.test(cells[dateAt] ?? "") || hasTimeAndPrice(cells),
-  );
-  // Totals and notes may follow the prices, and joined files repeat their header.
-  return body.slice(0, lastDated + 1).flatMap(({ line, cells }) => {
-    if (headers.has(cells.join()) || (cells[0] ?? "").startsWith("#") || isRemark(cells)) return [];
-    const time = rowTimeOf(cells, times, line);
-    if (time === null)
-      throw fileFault(
-        path,
-        line,
-        `has the invalid time ${quotedCell(timeText(cells, times.at))}`,
-        "use a format such as 2027-01-31 18:15",
-      );
-    if (isShifted(cells, headings, separator))
-      throw fileFault(
-        path,
-        line,
-        "has a row with more cells than the header",
-        "if the prices have a decimal comma, save the file with semicolons between the cells",
-      );
-    return { line, cells, time };
-  });
 }
 
 /** Returns true for a row with one text, unless that could be the title of prices in another zone, currency or unit. */

@@ -7,6 +7,7 @@ import { deCommunity } from "./deCommunity.ts";
 import { deErasure } from "./deErasure.ts";
 import { deFiles } from "./deFiles.ts";
 import { deHistory } from "./deHistory.ts";
+import { deSeries } from "./deSeries.ts";
 
 /** The name of a required column must be a heading that the list accepts. */
 // biome-ignore format: the columns of one kind of file are in one line
@@ -32,7 +33,15 @@ const TERMS = new Map(Object.entries({
 export const de = {
   /** The texts by their English templates, in which `{0}` stands for the first value. */
   messages: new Map(
-    Object.entries({ ...deAccounts, ...deBank, ...deCommunity, ...deErasure, ...deFiles, ...deHistory }),
+    Object.entries({
+      ...deAccounts,
+      ...deBank,
+      ...deCommunity,
+      ...deErasure,
+      ...deFiles,
+      ...deHistory,
+      ...deSeries,
+    }),
   ),
   /** A text names a format after the number of a value, as in `{0:day}`. */
   formats: {

@@ -342,12 +342,22 @@ test("a workbook is read from its one sheet with meter data", async () => {
     });
   assert.is(await read(withFirstSheet(["Welcome"]), TIME), NOON);
   assert.match(await notes(withFirstSheet(["Welcome"]), TIME), 'Only the sheet "B" was read');
-  assert.match(await refusal(withFirstSheet(data), TIME), 'several sheets: "A", "B"');
+  assert.match(await refusal(withFirstSheet(data), TIME), 'several sheets with values: "A", "B"');
   assert.match(
     await refusal(zipOf({ "a.csv": csv(data) }), TIME),
-    /^ESTIMATE_FORMAT_UNKNOWN .*zip archive.*unpack/,
+    /^ESTIMATE_FORMAT_UNKNOWN .*unpack the archive/,
   );
-  assert.match(await refusal(Buffer.from("d0cf11e0a1b11ae1", "hex")), /old xls format; save it as xlsx/);
+  assert.match(
+    await refusal(Buffer.from("d0cf11e0a1b11ae1", "hex")),
+    /old xls format.*; save it again as xlsx/,
+  );
+});
+
+test("a workbook that has each line of a CSV file in one cell is read as that file", async () => {
+  assert.is(
+    await read(listWorkbookOf("time,kWh", "2026-06-15 12:00,0.1", "2026-06-15 13:00,0.3"), TIME),
+    NOON,
+  );
 });
 
 test.run();

@@ -416,13 +416,13 @@ test("a faulty row is refused with its line and its cause", async () => {
     [after('2026-06-13 12:45,"1,0'), /line 5: a quote is not closed/],
     [after("2026-06-13 12:15,5,0"), /line 5: 2026-06-13 12:15 is also in line 3, with a different value/],
     [after("2026-06-13 12:50,5,0"), /line 5: the time is 20 minutes from that in line 4/],
-    [after("2026-06-13 25:00,5,0"), /line 5: "2026-06-13 25:00" is not a date and time/],
+    [after("2026-06-13 25:00,5,0"), /line 5: "2026-06-13 25:00" is not a valid time/],
     [after("2026-06-31 12:45,5,0"), /line 5: "2026-06-31" is not a valid date/],
-    [after(",5,0"), /line 5: "" is not a date and time/],
+    [after(",5,0"), /line 5: "" is not a valid time/],
     [after("start,b_used,b_made"), /line 5: a second table/],
     [one("start,a_used,A_used", PLAIN.slice(1)), /line 1: the column "A_used" occurs twice/],
-    [one("start,a_used", "2026-06-13,9000", "2026-06-14,8000"), /the readings are 24 hours apart/],
-    [one(PLAIN.slice(0, 2)), /a single reading/],
+    [one("start,a_used", "2026-06-13,9000", "2026-06-14,8000"), /the rows are 24 hours apart/],
+    [one(PLAIN.slice(0, 2)), /a single row/],
     [one(PLAIN.slice(0, 1)), /has no readings/],
     [
       one(FLUVIUS, fluviusRow("13-06-2026 12:00", "Afname", "1", "Uitgelezen", "m³")),
@@ -456,11 +456,11 @@ test("a faulty row is refused with its line and its cause", async () => {
 
 test("another kind of file is named", async () => {
   const kinds = {
-    "PK\u0003\u0004": "zip archive",
+    "PK\u0003\u0004": "ZIP archive",
     "%PDF-1.7": "PDF",
     "<?xml version": "XML",
     "100,NEM13,2026": "NEM13",
-    "": "no header",
+    "": "is empty",
     "TYPE,DATE,START TIME,USAGE (therms)": "for gas",
   };
   for (const [content, kind] of Object.entries(kinds))

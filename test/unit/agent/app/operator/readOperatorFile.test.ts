@@ -115,6 +115,8 @@ test("a file that has the repeated hour once keeps its sum, and another absent h
   };
   assert.equal(await missingIn(rows.toSpliced(12, 4)), [100, 0, 1]);
   assert.equal(await missingIn(rows.toSpliced(12, 4).toReversed()), [100, 0, 1]);
+  const newestFirst = await read([header, ...rows.toSpliced(12, 4).toReversed()].join("\n"));
+  assert.equal([newestFirst.series[0]?.shared[8], newestFirst.series[0]?.shared[12]], [90_000, 0]);
   assert.equal(await missingIn(rows.toSpliced(12, 5)), [100, 5, 0]);
   assert.equal(await missingIn(rows.toSpliced(16, 4)), [100, 4, 0]);
   const hours = [1, 2, 3].map((hour) => `A;2026-10-25 0${hour}:00;2026-10-25 0${hour + 1}:00;${hour}`);
@@ -249,6 +251,13 @@ for (const [name, periods, edges] of PERIODS)
     assert.equal(edgesOf(await read(plain(...periods.map((period) => `A;${period};1`)))), edges);
   });
 
+test("a date in a title shows the order of day and month, and a row of EDC may end in a comma", async () => {
+  const titled = await read(`Until 01/31/2026\n${plain("A;01/02/2026;01/03/2026;1")}`);
+  assert.equal(edgesOf(titled), ["01-01T23:00", "01-02T23:00"]);
+  const commas = await read(edc("01.06.2026;00:00;00:15;-0.5;-0.2;").replaceAll(";", ","));
+  assert.equal(energyOf(commas), ["1 consumption 500000 300000"]);
+});
+
 test("a plain file has local times of the given zone, and columns in any order and spelling", async () => {
   const text = 'A title\n\nSold (kWh)\tTo\tFrom\tPoint\n"1 234,5"\t2026-02\t2026-01\tes 01\n';
   const file = await read(Buffer.from(`\ufeff${text}`, "utf16le"), "Europe/Lisbon");
@@ -282,7 +291,7 @@ test("the newest message in an archive counts, and each product may come in its 
 const WARNINGS: readonly (readonly [BankFile, string])[] = [
   [edaWith(7, 2, "L9"), 'The unknown quality "L9" counts as provisional (line 8).'],
   [edaWith(5, 3, "Blindenergie"), 'The column "Blindenergie" was not read (point 1001).'],
-  [editedEda((rows) => rows.push(["Summe", 1], ["", 2])), "A row without a time was not read (line 11 and 1 more)."],
+  [editedEda((rows) => rows.push(["Summe", 1], ["", 2])), "A row without a time or a metering point was not read (line 11 and 1 more)."],
   [editedEda((rows) => rows.pop()), "The rows do not add up to the sums above them, so the file may have been edited (point 1001)."],
   [sheetsWorkbook({ Übersicht: [["x"]], Copy: edaRows(JUNE), Energiedaten: edaRows(JUNE) }), 'The sheet "Copy" was not read.'],
   [edc("01.06.2026;00:00;00:15;-0,1;-0,3"), "Values that give negative energy count as missing (line 2)."],
@@ -325,10 +334,10 @@ const REFUSALS: Readonly<Record<string, readonly (readonly [BankFile, string])[]
     [edaWith(5, 1, "Gesamtverbrauch lt. Messung [WH]"), "is not in kWh"],
     [edaWith(5, 3, "Eigendeckung gemeinschaftliche Erzeugung"), "1001 has two columns"],
     [edaWith(7, 0, "01.06.2026 12:07"), "does not begin at a quarter hour"],
-    [edaWith(7, 0, 46174.5), '"46174.5" is not a valid time'],
-    [edaWith(7, 5, "#REF!"), 'line 8: "#REF!" is not an amount of kWh'],
+    [edaWith(7, 0, "01.06.2026 25:00"), '"01.06.2026 25:00" is not a valid time'],
+    [edaWith(7, 5, "#REF!"), 'line 8: "#REF!" is not a number'],
     [edaWith(7, 5, -1), "is negative"],
-    [edc("29.03.2026;02:00;02:15;-1;0"), "summer time skips"],
+    [edc("29.03.2026;02:00;02:15;-1;0"), "does not exist in Europe/Prague"],
     [edc("01.06.2026;00:00;01:00;-1;0"), "is not a quarter hour"],
     [edc("01.06.2026;00:00;00:15;-1;0;5"), "more cells than the header"],
     [edcCsv(JUNE).subarray(0, -2), "ends in the middle of a row"],
@@ -338,8 +347,9 @@ const REFUSALS: Readonly<Record<string, readonly (readonly [BankFile, string])[]
     [plain("<b>;2026-01;2026-02;1"), "is not the number of a metering point"],
     [plain("A;2026-02;2026-01;1"), "does not end after it begins"],
     [plain("A;2026-01;2026-03;1", "A;2026-02;2026-03;1"), "overlaps"],
-    [plain("A;01/02/2026;01/03/2026;1"), "is an ambiguous time"],
-    [plain("A;01/02/2026;13/02/2026;1", "B;02/13/2026;02/14/2026;1"), "is an ambiguous time"],
+    [plain("A;01/02/2026;01/03/2026;1"), "the day or the month could come first"],
+    [plain("A;26-01-31;26-02-01;1"), "could come first or last"],
+    [plain("A;01/02/2026;13/02/2026;1", "B;02/13/2026;02/14/2026;1"), "is not a valid date"],
     [plain("A;2026-01;2026-02;1.250", "B;2026-01;2026-02;830"), "could mark decimals or thousands"],
     [plain("A;2026-01;2026-02;1e9"), "is too much"],
     [plain('A;2026-01;2026-02;"1'), "quote is not closed"],
@@ -367,7 +377,6 @@ const REFUSALS: Readonly<Record<string, readonly (readonly [BankFile, string])[]
     [plain(" ".repeat(24 * 1_048_576)), "is CSV of more than"],
     [sdat(/<rsm:MeteringData>.*?<\/rsm:MeteringData>/s, EMPTY_BLOCK.repeat(50_001)), "more than 50000 blocks"],
     [plain("\n".repeat(500_000)), "more than 500000 lines"],
-    [plain("A;2026-01;2026-02;1\n".repeat(100_001)), "more than 100000 rows of days"],
     [gzipSync(Buffer.concat([sdatXml(JUNE), Buffer.alloc(128 * 1_048_576, " ")])), "unpacks to more than"],
     [edc("01.01.2000;00:00;00:15;0;0", "01.01.2099;00:00;00:15;0;0"), "more than 2000000 intervals"],
     [`Datum;Cas od;Cas do;${Array.from({ length: 700 }, (_, point) => `IN-${point}-O;OUT-${point}-O`).join(";")}\n01.01.2026;00:00;00:15\n${"1;no time\n".repeat(2_975)}`, "more than 2000000 intervals"],

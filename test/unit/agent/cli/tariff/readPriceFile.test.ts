@@ -195,7 +195,7 @@ test("another currency is refused wherever the file states it", async () => {
   for (const [titles, more, currency] of cases)
     assert.match(
       (await inSek(titles, more)).join(),
-      `has prices in ${currency}, but the street's currency is SEK`,
+      `the prices are in ${currency}, but the street's currency is SEK`,
     );
   for (const titles of [
     ["start;Pris (kr)"],
@@ -231,10 +231,7 @@ test("a day of 92 quarter hours has no gap, and a price in the skipped hour is r
   const copied = rows.slice(4, 8).map((row) => row.replace(" 01:", " 02:"));
   assert.equal(await read([HEADER, ...rows.toSpliced(8, 0, ...copied)]), prices);
   const all = [HEADER, ...quarterHours("2027-03-28", HOURS)];
-  assert.match(
-    (await read(all)).join(),
-    /:10:1 .*02:00, which does not exist in Europe\/Vienna.*--file-time-zone/,
-  );
+  assert.match((await read(all)).join(), /:10:1 .*02:00 does not exist in Europe\/Vienna.*--file-time-zone/);
   assert.is((await read(all, { fileZone: fixedZone("+01:00")! })).at(-1), "03-28T22:45 15 145000");
 });
 
@@ -255,6 +252,10 @@ test("names the cause and the line of what it cannot read", async () => {
   ];
   const cases: readonly (readonly [readonly string[], RegExp, Partial<PriceFileOptions>?])[] = [
     [rows("start;price", "106", "99"), /names no unit .* add --unit/],
+    [
+      rows("start;Sequence;EUR/MWh", "Sequence 2;106", "Sequence 2;99"),
+      /:2:1 .*"Sequence 2", which is another auction/,
+    ],
     [rows("start;Wind [MWh]", "106", "99"), /names no unit/],
     [rows("start;EUR/kWh", "10,6", "9,9"), /about 10\.60 EUR\/kWh when read as EUR\/kWh/],
     [
@@ -262,30 +263,33 @@ test("names the cause and the line of what it cannot read", async () => {
       /at most 0\.000106 EUR\/kWh when read as EUR\/MWh/,
       { unit: "MWh" },
     ],
-    [rows("start;Price [PLN/MWh]", "406", "399"), /prices in PLN, but .* EUR/],
-    [rows(HEADER, "406 CHF", "399 CHF"), /prices in CHF/],
+    [rows("start;Price [PLN/MWh]", "406", "399"), /prices are in PLN, but .* EUR/],
+    [rows(HEADER, "406 CHF", "399 CHF"), /prices are in CHF/],
     [rows("start;AT €/MWh;BE €/MWh", "1;2", "3;4"), /several columns .* 2 "AT €\/MWh", 3 "BE €\/MWh"/],
     [rows(HEADER, "106", "99"), /no prices under "Spain"/, { column: "Spain" }],
-    [rows(HEADER, "106,45", "99,10", "98.5"), /:4:1 .*invalid price "98.5"/],
-    [rows(HEADER, "about 106", "104", "99"), /:2:1 .*invalid price "about 106"/],
-    [[HEADER, "2027-01-02T11:00+01:00;1", "2027-01-02T10:00Z;2"], /second price .* UTC offsets/],
-    [rows(HEADER, "106", "1O4"), /:3:1 .*invalid price "1O4"/],
+    [rows(HEADER, "106,45", "99,10", "98.5"), /:4:1 .*"98.5" is not a valid price/],
+    [rows(HEADER, "about 106", "104", "99"), /:2:1 .*"about 106" is not a valid price/],
+    [[HEADER, "2027-01-02T11:00+01:00;1", "2027-01-02T10:00Z;2"], /also in line 3.* UTC offsets/],
+    [rows(HEADER, "106", "1O4"), /:3:1 .*"1O4" is not a valid price/],
     [rows(HEADER, "106", "1.234", "99"), /:3:1 .*decimals or thousands/],
     [rows(HEADER, "106", "1e30"), /impossibly high/],
     [rows(HEADER, "-", "-"), /no column of prices/],
-    [rows(HEADER, "106"), /only one time/],
-    [rows("start;price;unit", "106;EUR/MWh", "9;ct/kWh"), /:3:1 .*changes to the unit "ct\/kWh"/],
-    [[...rows(HEADER, "106"), "Prices in SEK", "2027-01-02 11:00;98"], /:3:1 .*invalid time "Prices in SEK"/],
+    [rows(HEADER, "106"), /a single row/],
+    [rows("start;price;unit", "106;EUR/MWh", "9;ct/kWh"), /:3:1 .*the unit changes to "ct\/kWh"/],
+    [
+      [...rows(HEADER, "106"), "Prices in SEK", "2027-01-02 11:00;98"],
+      /:3:1 .*"Prices in SEK" is not a valid time/,
+    ],
     [["date;hour;EUR/MWh", "2027-01-02;10;106", "2027-01-02;11;99"], /the numbers 10 to 11/],
     [[HEADER, "2027-01-02 23:00;1", "2027-01-02 24:00;2"], /:3:1 .*mark the end/],
-    [["start,EUR/MWh", "2027-01-02 18:00,106,45"], /more cells than the header .* decimal comma/],
-    [[...rows(HEADER, "106", "99"), "2027-01-02 11:00;98"], /:4:1 .*second price .* line 3/],
-    [[...rows(HEADER, "106", "99", "98"), "2027-01-02 13:20;98"], /:5:1 .*80 minutes after/],
-    [[...rows(HEADER, "106"), "2027-01-02 25:00;98"], /:3:1 .*invalid time/],
+    [["start,EUR/MWh", "2027-01-02 18:00,106,45"], /more cells than the header.* decimal comma/],
+    [[...rows(HEADER, "106", "99"), "2027-01-02 11:00;98"], /:4:1 .*also in line 3/],
+    [[...rows(HEADER, "106", "99", "98"), "2027-01-02 13:20;98"], /:5:1 .*80 minutes from/],
+    [[...rows(HEADER, "106"), "2027-01-02 25:00;98"], /:3:1 .*not a valid time/],
     [[...rows(HEADER, "106"), "2027-02-30 11:00;98"], /:3:1 .*not a valid date/],
-    [[HEADER, "2027-01-02;106", "2027-01-03;99"], /1440 minutes apart/],
+    [[HEADER, "2027-01-02;106", "2027-01-03;99"], /24 hours apart/],
     [[HEADER, "02/01/2027 18:00;106", "02/01/2027 19:00;99"], /add --dates/],
-    [[...rows(HEADER, "106", "99"), '"2027-01-02 12:00;98'], /unclosed quote/],
+    [[...rows(HEADER, "106", "99"), '"2027-01-02 12:00;98'], /quote is not closed/],
     [['{"price":[106.45]}'], /no row with a time and a price/],
   ];
   for (const [lines, message, options] of cases) {

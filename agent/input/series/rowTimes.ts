@@ -5,11 +5,14 @@
  * @source docs/reference/meter-data.md
  */
 
-import { HOUR_MS, MINUTE_MS } from "../core/units.ts";
-import { clockText } from "./localTime.ts";
-import { type Labels, type Marks, marksIn, statedZone, wordsOf, zoneColumn } from "./tableLabels.ts";
-import { type Timestamp, timestampOf, type Zone } from "./timestamps.ts";
-import { dateReader } from "./valueParsers.ts";
+import { HOUR_MS, MINUTE_MS } from "../../core/units.ts";
+import { clockText } from "../localTime.ts";
+import { msg } from "../message.ts";
+import { normalisedCell } from "../tableFile.ts";
+import { type Timestamp, timestampOf, type Zone } from "../timestamps.ts";
+import { dateReader } from "../valueParsers.ts";
+import { type Labels, type Marks, marksIn, statedZone, wordsOf, zoneColumn } from "./labels.ts";
+import type { SeriesFile } from "./seriesFile.ts";
 
 export const DAY_MINUTES = 1_440;
 /** The headings of a column that numbers the hours of a day. */
@@ -57,17 +60,21 @@ export type RowTime = Timestamp & {
   readonly isDashed?: boolean;
   /** The number of the hour or period, if the row has that instead of a time of day. */
   readonly number?: number;
+  /** Set if a period's start or end is a date without a time. The date of a month is its first day. */
+  readonly form?: "day" | "month" | undefined;
+  /** The end of a period. */
+  readonly end?: RowTime;
 };
 
 /** What is needed to settle the meaning of a table's times. */
 export type TimeContext = {
+  readonly file: SeriesFile;
   readonly columns: TimeColumns;
   /** What the user or the layout says that the times mark. The table itself takes precedence. */
   readonly usual: Marks | null;
   readonly zone: Zone;
   /** Returns the midnight of a date, written as if it were UTC. */
   readonly midnightOf: (date: string) => number;
-  readonly refuse: (line: number, why: string, fix: string) => Error;
 };
 
 /**
@@ -94,7 +101,7 @@ export function timeColumnsOf(labels: Labels, at: readonly number[], hasGivenZon
 
 /** Returns a row's date and time as one text. */
 export function timeText(cells: readonly string[], [dateAt = 0, clockAt]: readonly number[]): string {
-  const date = (cells[dateAt] ?? "").slice(0, MAX_TIME_CHARACTERS);
+  const date = normalisedCell((cells[dateAt] ?? "").slice(0, MAX_TIME_CHARACTERS));
   if (clockAt === undefined) return date;
   // A spreadsheet may add midnight to a column of dates.
   const day = date.includes(":") ? date.replace(/[T ]+(00?|12):00.*$/, "") : date;
@@ -209,17 +216,17 @@ function minutesUntil({ minuteOfDay }: Timestamp, endText: string): number | und
 }
 
 /** Among times of day, a workbook stores 00:00 as 0 and 24:00 as 1. */
-function wholeDays(time: RowTime, { refuse }: TimeContext): RowTime {
+function wholeDays(time: RowTime, { file }: TimeContext): RowTime {
   const { number = 0, line } = time;
   if (number <= 1) return { ...time, minuteOfDay: number * DAY_MINUTES };
-  throw refuse(
+  throw file.invalid(
     line,
-    `the time is the number ${number}, but other rows have a time of day`,
-    "write it as they do",
+    msg`the time is the number ${number}, but other rows have a time of day`,
+    msg`write it as they do`,
   );
 }
 
-function numberedTimes(all: readonly RowTime[], { columns, usual, zone, midnightOf, refuse }: TimeContext) {
+function numberedTimes(all: readonly RowTime[], { file, columns, usual, zone, midnightOf }: TimeContext) {
   const lastOfDay = new Map<string, number>();
   const numbers = new Set<number>();
   for (const { date, number = 0 } of all) {
@@ -235,10 +242,10 @@ function numberedTimes(all: readonly RowTime[], { columns, usual, zone, midnight
   const isFromOne = last * (lengthMinutes ?? 0) >= DAY_MINUTES || (first === 1 && minutes !== undefined);
   const marks = first > 0 && isFromOne ? "end" : (columns.marks ?? usual ?? (first === 0 ? "start" : null));
   if (lengthMinutes === undefined || marks === null)
-    throw refuse(
+    throw file.invalid(
       all[0]?.line ?? 1,
-      `the times are the numbers ${first} to ${last}, which do not show when each period begins`,
-      "use a file with whole days, or write the times as 18:15",
+      msg`the times are the numbers ${first} to ${last}, which do not show when each period begins`,
+      msg`use a file with whole days, or write the times as 18:15`,
     );
   const times = all.map((time) => {
     const minuteOfDay = (time.number ?? 0) * lengthMinutes;

@@ -1,13 +1,13 @@
 /**
  * Finds what the headings, title rows and cells of a download say about its time zone, its times, its unit and its
- * currency. Meter data and price files are read by these same rules.
+ * currency.
  *
  * @source docs/reference/meter-data.md
  */
 
-import { isNamedTimeZone } from "./localTime.ts";
-import { fixedZone, type Zone, zoneNamed } from "./timestamps.ts";
-import { isCurrency } from "./writtenAmount.ts";
+import { isNamedTimeZone } from "../localTime.ts";
+import { fixedZone, type Zone, zoneNamed } from "../timestamps.ts";
+import { isCurrency } from "../writtenAmount.ts";
 
 /** Whether a time is the start or the end of its reading or price. */
 export type Marks = "start" | "end";

@@ -1,0 +1,31 @@
+/** The German messages of the reader of time series, by their English templates. */
+
+// biome-ignore format: one message per line
+export const deSeries = {
+  "the year in {0} could come first or last": "in {0} kann das Jahr vorn oder hinten stehen",
+  "A row without a time or a metering point was not read": "Eine Zeile ohne Zeitangabe oder Zählpunkt wurde nicht gelesen",
+  "save each table in its own file": "speichern Sie jede Tabelle in einer eigenen Datei",
+  "{0} is not a valid date": "{0} ist kein gültiges Datum",
+  "in {0}, the day or the month could come first": "in {0} kann der Tag oder der Monat vorn stehen",
+  "{0} is not a number": "{0} ist keine Zahl",
+  "correct the value, or leave the cell empty": "korrigieren Sie den Wert, oder lassen Sie die Zelle leer",
+  "remove the extra cells, or put quotes around each decimal comma": "entfernen Sie die überzähligen Zellen, oder setzen Sie Zahlen mit Dezimalkomma in Anführungszeichen",
+  "has more than {0} different dates": "hat mehr als {0} verschiedene Datumsangaben",
+  "the time is the number {0}, but other rows have a time of day": "die Zeitangabe ist die Zahl {0}, aber andere Zeilen haben eine Uhrzeit",
+  "write it as they do": "schreiben Sie sie wie in den anderen Zeilen",
+  "the times are the numbers {0} to {1}, which do not show when each period begins": "die Zeitangaben sind die Zahlen {0} bis {1}, die nicht zeigen, wann ein Zeitraum beginnt",
+  "use a file with whole days, or write the times as 18:15": "verwenden Sie eine Datei mit ganzen Tagen, oder schreiben Sie Uhrzeiten wie 18:15",
+  "is an XML file": "ist eine XML-Datei",
+  "download the values as CSV": "laden Sie die Werte als CSV herunter",
+  "the line has more than {0} characters": "die Zeile hat mehr als {0} Zeichen",
+  "the row is not a quarter hour": "die Zeile umfasst keine Viertelstunde",
+  "the time is {0} minutes from that in line {1}, but the other rows last {2} minutes": "die Zeit liegt {0} Minuten von der in Zeile {1} entfernt, aber die anderen Zeilen umfassen {2} Minuten",
+  "correct the time, or remove the row": "korrigieren Sie die Zeit, oder entfernen Sie die Zeile",
+  "use a file with a row for every 5, 15, 30 or 60 minutes": "verwenden Sie eine Datei mit einer Zeile für je 5, 15, 30 oder 60 Minuten",
+  "a single row does not show how long it lasts": "eine einzelne Zeile zeigt nicht, welchen Zeitraum sie umfasst",
+  "the rows are {0} hours apart": "die Zeilen liegen {0} Stunden auseinander",
+  "the rows are {0} minutes apart": "die Zeilen liegen {0} Minuten auseinander",
+  "{0} is also in line {1}, with a different value": "{0} steht mit einem anderen Wert auch in Zeile {1}",
+  "check the times and their UTC offsets": "prüfen Sie die Zeiten und ihren Abstand zu UTC",
+  "{0} does not exist in {1}, because the clocks go forward": "{0} gibt es in {1} nicht, weil die Uhren vorgestellt werden",
+};
