@@ -2,8 +2,8 @@
 
 import type { LinesView, LineView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
-import { csvText } from "../../core/ledger/reports/csv.ts";
 import { askHousehold } from "../gateway.ts";
+import { throwUnreachable } from "../refusals.ts";
 import type { Fault } from "../shared/action.ts";
 import { startDownload } from "../shared/downloads.ts";
 import { currency, number } from "../shared/format.ts";
@@ -40,6 +40,7 @@ export async function downloadCsv(
     ...laterTexts.money.csvHead(currency.value),
     ...(currency.value === null ? [] : laterTexts.money.csvMore),
   ];
+  const { csvText } = await import("../../core/ledger/reports/csv.ts").catch(throwUnreachable);
   const text = csvText([headings, ...rows], number(0.5, 1).includes(",") ? ";" : ",");
   const href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/csv" }));
   startDownload(href, `edso-${localText(startOf(street, range.from)).slice(0, 10)}.csv`);
