@@ -6,8 +6,6 @@
  */
 import * as dagCbor from "@ipld/dag-cbor";
 import { equalBytes } from "./bytes.ts";
-import { encodeCbor } from "./cbor.ts";
-import { decodeCbor } from "./cborDecoder.ts";
 import { AgentError } from "./errors.ts";
 import { type Hash, hashBytes, hashFromBytes } from "./hash.ts";
 import {
@@ -61,7 +59,7 @@ export class CodecError extends AgentError<CodecErrorCode> {}
 /** Returns the canonical encoding of `value`. */
 export function encode(value: Cbor): Uint8Array {
   // For some lengths the library returns a Node Buffer, whose `slice` shares memory instead of copying.
-  return encodeCbor(value) ?? new Uint8Array(dagCbor.encode(value));
+  return new Uint8Array(dagCbor.encode(value));
 }
 
 /**
@@ -73,8 +71,7 @@ export function decode<T>(
   maxBytes: number,
 ): Verdict<T, DecodeRefusal> {
   if (bytes.length > maxBytes) return reject("MESSAGE_TOO_LONG", `${bytes.length} > ${maxBytes} bytes`);
-  const plain = decodeCbor(bytes, MAX_DEPTH);
-  const parsed = plain === undefined ? decodeWithLibrary(bytes) : accept(plain);
+  const parsed = decodeCanonical(bytes);
   if (parsed.kind !== "accept") return parsed;
   try {
     return accept(decoder(parsed.value));
@@ -234,11 +231,11 @@ function branded<Plain, T>(plain: Decoder<Plain>, brand: (value: Plain) => T): D
 }
 
 /** Decides every input that the one-pass decoder does not handle: rare valid values, and all invalid bytes. */
-function decodeWithLibrary(encoded: Uint8Array): Verdict<unknown, DecodeRefusal> {
+function decodeCanonical(encoded: Uint8Array): Verdict<unknown, DecodeRefusal> {
   if (nestsTooDeep(encoded)) return reject("BAD_SHAPE", `deeper than ${MAX_DEPTH} levels`);
   try {
     const value: unknown = dagCbor.decode(encoded);
-    const isCanonical = equalBytes(encodeCbor(value) ?? dagCbor.encode(value), encoded);
+    const isCanonical = equalBytes(dagCbor.encode(value), encoded);
     return isCanonical ? accept(value) : reject("NOT_CANONICAL");
   } catch (error) {
     return reject("NOT_CBOR", error instanceof Error ? error.message : undefined);

@@ -114,11 +114,6 @@ export const SELF_CONTAINED_PDF = [
 /** Leaves the unused files of the core and of its CBOR library out of the browser's code. */
 export const ONLY_USED_CORE = ["agent/core", "node_modules/cborg"].map(withoutSideEffects);
 
-/** Gives the browser a smaller CBOR codec. */
-export const SMALL_CBOR = redirect("@ipld/dag-cbor", /^@ipld\/dag-cbor$/, () => ({
-  path: resolve(ROOT, "agent/ui/messageCbor.ts"),
-}));
-
 function withoutSideEffects(folder: string): Patch {
   return redirect(folder, /^\./, ({ path, resolveDir }) => {
     const file = resolve(resolveDir, path);

@@ -6,7 +6,7 @@ import { type BuildOptions, type BuildResult, build, type Metafile } from "esbui
 import { sourceText } from "../deb/sourceText.ts";
 import { gzipped } from "./gzipped.ts";
 import { ROOT } from "./outputFiles.ts";
-import { ONLY_USED_CORE, SMALL_CBOR } from "./patches.ts";
+import { ONLY_USED_CORE } from "./patches.ts";
 import { withPatches } from "./withPatches.ts";
 import { withSlashes } from "./withSlashes.ts";
 
@@ -51,7 +51,7 @@ export async function pageFiles(): Promise<Packed> {
     entryPoints: ["site.tsx", "site.css"].map((name) => join(folder, "site", name)),
     outdir: join(SERVED, "site"),
   };
-  const builds = await withPatches([...ONLY_USED_CORE, SMALL_CBOR], (plugins) =>
+  const builds = await withPatches(ONLY_USED_CORE, (plugins) =>
     Promise.all(
       [{}, { entryPoints, splitting: false }, site].map((own) => build({ ...options, ...own, plugins })),
     ),

@@ -264,7 +264,6 @@ export const HOMES: readonly Home[] = [
   { library: /^@noble\/(ciphers|curves|hashes)\//, home: /^agent\/core\// },
   // Not a package: `imports` in package.json maps it to OpenSSL on Node and to noble in a browser.
   { library: /^#sha256$/, home: /^agent\/core\/hash\.ts$/ },
-  { library: /^cborg$/, home: /^agent\/ui\/messageCbor\.ts$/ },
   { library: /^@ipld\/dag-cbor$/, home: /^agent\/(core\/|adapters\/records\/carFile\.ts$)/ },
   { library: /^(@ipld\/car\/|aws4fetch$)/, home: /^agent\/adapters\/records\// },
   { library: /^multiformats(\/|$)/, home: /^agent\/core\// },
@@ -323,8 +322,8 @@ export const LAYER_ORDERS: readonly LayerOrder[] = [
     rule: "core-order",
     below: "agent/core/",
     layers: [
-      ["errors", "units", "bytes", "integers", "cbor", "verdict", "homeFaults", "spanText"],
-      ["cborDecoder", "portableSha256"],
+      ["errors", "units", "bytes", "integers", "verdict", "homeFaults", "spanText"],
+      ["portableSha256"],
       ["codec", "hash"],
       ["signature", "sealing"],
       ["membership", "forecast"],
@@ -454,7 +453,7 @@ export const LAYERS: readonly RegExp[] = [
   /^agent\/(base|codes|files|input|config|ports|api|history|app|services|composition|demo\/(play|site|street)|rewind|web|ui|region)\//,
   /^agent\/cli\/(program|commandEntry|commands|moneyCommands|overview|lazyObject)\.ts$/,
   /^agent\/cli\/(shared|accounts|bankImport|records|field|manual|proof|gateway|meter|ledger|statement|market|tariff|admin|backup|site|street|update|board|demo|estimate|community|council|grid|surplus)\//,
-  /^agent\/core\/(errors|units|bytes|integers|cbor|cborDecoder|codec|hash|portableSha256|signature|sealing|verdict|homeFaults|spanText)\.ts$/,
+  /^agent\/core\/(errors|units|bytes|integers|codec|hash|portableSha256|signature|sealing|verdict|homeFaults|spanText)\.ts$/,
   /^agent\/core\/(council|forecast|installation|metering|records|market|grid|site|surplus|membership|consensus|ledger|wire|region|exchange)\//,
   /^agent\/adapters\/(clock|machine|metrics|notifications|homeAssistant|evcc|router|transport|signer|journal|store|rings|records|region|prices|log|http|systemd|mdns|outbound)\//,
   /^firmware-config\/(boards|bootPartition|main)\.ts$/,
