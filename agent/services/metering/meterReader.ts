@@ -7,7 +7,7 @@ import { graceMs } from "../../core/consensus/timing.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { MeterRole } from "../../core/membership/enrolment.ts";
 import { KINDS_THAT_OMIT_LOADS } from "../../core/metering/counterEvidence.ts";
-import { hasFallen, type Registers } from "../../core/metering/energy.ts";
+import { hasFallen, largestAdvance, type Registers } from "../../core/metering/energy.ts";
 import { boundaryToleranceMs, intervalStartMs } from "../../core/metering/interval.ts";
 import type { MissingReason } from "../../core/metering/reading.ts";
 import type { BoundaryTerms } from "../../core/metering/statedBoundary.ts";
@@ -217,7 +217,7 @@ export class MeterReader {
       const sampled = sampledMeter(role, sample);
 
       // Check the serial number after sampling, so that the sample is taken on time.
-      const other = await this.#otherMeter(metered, index, before, sampled?.registers ?? null);
+      const other = await this.#otherMeter(metered, index, before, sampled?.registers ?? null, terms);
       if (other === null) this.schedule.note(index, sample, terms);
       if (other !== null || sampled === null) {
         const reason = other === null ? "register-absent" : "meter-other";
@@ -245,17 +245,23 @@ export class MeterReader {
   }
 
   /**
-   * Returns the serial number of an unexpected meter, or null. Registers that decrease mean a reset or a
-   * different meter, so they trigger a new check.
+   * Returns the serial number of an unexpected meter, or null. Registers that decrease, or rise by more than the
+   * connection's rating allows, may be those of a different meter, so they trigger a new check.
    */
   #otherMeter(
     metered: MeteredMeter,
     index: number,
     before: ReadMeter | undefined,
     end: Registers | null,
+    { ratedWh }: BoundaryTerms,
   ): Promise<string | null> {
     const start = before?.kind === "sampled" ? before.registers : null;
-    if (start !== null && end !== null && hasFallen({ start, end })) this.#serials.markUnverified(index);
+    if (
+      start !== null &&
+      end !== null &&
+      (hasFallen({ start, end }) || largestAdvance({ start, end }) > ratedWh)
+    )
+      this.#serials.markUnverified(index);
     return this.#serials.otherAt(metered, index);
   }
 

@@ -265,6 +265,20 @@ swap("settles a new meter that has counted more than one interval allows", async
   await home.assertSettled();
 });
 
+swap(
+  "settles a generation meter with a higher register, which is recognised by its serial number",
+  async () => {
+    const home = await Home.start();
+    await home.pass(1);
+    const report = await home.replace("generation", 9_000_000);
+    home.gateway.generation.name("new-generation");
+    await home.pass(4);
+    await report();
+    await home.pass(1);
+    await home.assertSettled();
+  },
+);
+
 swap("settles two meters that were replaced together", async () => {
   const home = await Home.start();
   const reports = [await home.replace("consumption", 0), await home.replace("generation", 0)];
