@@ -114,8 +114,10 @@ test("a counter that stands from its first sample is named after a restart, and 
         kWh += 2;
         await nextBlock(clock, [agent]);
       }
-      const { energyWh } = JSON.parse((await edso("statement", "--json", "--data", data)).stdout);
-      assert.equal([energyWh.consumed, energyWh.lateConsumed], [8_000, 18_000]);
+      const { energyWh, lines } = JSON.parse((await edso("statement", "--json", "--data", data)).stdout);
+      const late = lines.filter(({ kind, cause }) => kind === "correction" && !cause);
+      const lateWh = late.reduce((sum, { receivedWh }) => sum + receivedWh, 0);
+      assert.equal([energyWh.consumed + energyWh.lateConsumed, lateWh], [26_000, 18_000]);
     } finally {
       await agent.stop();
     }

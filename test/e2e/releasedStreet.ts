@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { askSocket } from "../released/askSocket.ts";
-import { notHeld } from "../released/heldAnswer.ts";
+import { notHeldByLedger } from "../released/heldAnswer.ts";
 import { type Run, withProgram } from "../released/programProcess.ts";
 import { type StoredGateway, startGateways, stopGateways, withClockOf } from "../released/storedGateway.ts";
 import { QUESTIONS, type StoredStreet, unpackStreet } from "../released/storedStreet.ts";
@@ -79,7 +79,11 @@ async function answerAsBefore(street: StoredStreet, run: Run): Promise<void> {
       const before = await street.expected(member, question);
       const answer = await run([...command, "--data", street.directoryOf(member), "--json"]);
       assert.is(answer.exit, 0, answer.stderr);
-      assert.equal(notHeld(JSON.parse(before), JSON.parse(answer.stdout)), [], `${question} of ${member}`);
+      assert.equal(
+        notHeldByLedger(JSON.parse(before), JSON.parse(answer.stdout)),
+        [],
+        `${question} of ${member}`,
+      );
     }
   }
 }

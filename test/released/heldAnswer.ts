@@ -20,6 +20,17 @@ export function notHeld(before: unknown, today: unknown, path = ""): readonly st
 }
 
 /**
+ * Like {@link notHeld}. If a statement now has differences of the final settlement, which also change its totals, it
+ * compares the ledger's lines and balances.
+ */
+export function notHeldByLedger(before, today): readonly string[] {
+  if (today.schema !== "edso.statement/1" || !today.lines.some(({ cause }) => cause))
+    return notHeld(before, today);
+  const { energyWh: _, neighbours: __, offLedger: ___, ...rest } = before;
+  return notHeld(rest, { ...today, lines: today.lines.filter(({ cause }) => !cause) });
+}
+
+/**
  * Leaves out which item of an account with a payout is open, and keeps the sums. Release 0.3.0 could leave an old payout
  * open in place of a new bill, and then sent reminders too early.
  */

@@ -29,7 +29,7 @@ test("the GridAdmin closes the gap of an offline home, revokes it, names a criti
       answers: () => `${PASSPHRASE}y\n`,
     });
 
-    assert.match(shell.printed, new RegExp(`reported late, consumed +${GAP_WH} Wh`));
+    assert.match(shell.printed, new RegExp(`reported late supplier\\s+${GAP_WH}\\b`));
 
     const gridAdmin = {
       adapt: (text: string) => text.replace("oak-1", "dep1"),
@@ -46,7 +46,10 @@ async function lastReadMeters(
   shell: GuideShell,
   lines: readonly StatementLineView[],
 ): Promise<readonly MeterProof[]> {
-  const last = lines.toSorted((one, other) => one.interval - other.interval).at(-1);
+  const last = lines
+    .filter(({ cause }) => !cause)
+    .toSorted((one, other) => one.interval - other.interval)
+    .at(-1);
   const { readings }: ExplainedLine = JSON.parse(await shell.run(`edso explain ${last?.reference} --json`));
   return readings.find(({ member }) => member === OFFLINE)?.meters ?? [];
 }

@@ -9,10 +9,12 @@ import { issueBills } from "../../../agent/app/accounts/bills/issueBills.ts";
 import { streetAccounting } from "../../../agent/app/accounts/street/streetAccounting.ts";
 import { readStreetAccounts } from "../../../agent/app/accounts/street/streetAccounts.ts";
 import { agentSource } from "../../../agent/app/ledger/source.ts";
+import { parseLineRef } from "../../../agent/core/ledger/reports/lineRef.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
 import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
 import { hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { dated, euros, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
+import { dashboardQueries } from "../../support/accounts/dashboardQueries.ts";
 import { agentClient } from "../../support/commands/agentClient.ts";
 import { signPolicy } from "../../support/ledger/testPolicy.ts";
 import { euroPolicy } from "../../support/ledger/testTariff.ts";
@@ -73,6 +75,11 @@ test("bills, dues and statements are those of a punctual street, also after the 
         BigInt(punctual.closingMicroCoins),
       );
     }
+
+    const dashboard = dashboardQueries(treasurer.billed, treasurer.directory, "dep2", []).queries;
+    const arrival = { from: hourAt(day(3)), to: hourAt(day(3)) + 1 };
+    const shown = (await dashboard.lines(arrival)).lines.find(({ cause }) => cause === "own-reading");
+    assert.equal((await dashboard.proof(parseLineRef(shown.reference))).line, shown);
 
     assert.not.equal(treasurer.owed()[1], twin.owed[1]);
     await payBill(treasurer, bills[1]);

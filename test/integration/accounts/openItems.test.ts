@@ -129,7 +129,7 @@ test("a debt in crowns is billed in crowns, and is converted once before it is c
     },
   ));
 
-test("a fee, an adjustment and the excess of late energy are taxed lines, and reach the ledger with the payment", () =>
+test("a fee and adjustments are taxed lines, and reach the ledger with the payment", () =>
   withTreasurer(
     async ({ ok, edso, sign, use, jumpTo, bills, order, pay, owed, configure, directory }) => {
       await configure(`${SETTINGS}dueDays: 0\ntaxPercent: { usual: 20 }\nmemberFee: 3.00\n`);
@@ -141,28 +141,26 @@ test("a fee, an adjustment and the excess of late energy are taxed lines, and re
       const fee = first?.figures.lines.find(({ kind }) => kind === "member-fee");
       assert.equal([fee?.cents, fee?.taxPercent], [40, 20]);
       const said = (await ok(`bill ${period} --draft`)).replace(/\s+/g, " ");
-      const excess = Math.round(100 * Number(/pays (\S+) more for late energy/.exec(said)?.[1]));
-      // A third of the outage had the price of 0.62 instead of 0.32, so the mean is about 0.42.
-      assert.ok(Math.abs(excess - 2_000) < 150, said);
+      assert.not.match(said, "more for late energy", "the final settlement has replaced the ledger's prices");
       assert.match(
         said,
         /100\.0+ kWh of consumption and 0\.0+ kWh of generation were settled late.*account 0002/,
       );
       const credit = ["books", "adjust", "dep2", "--bill", "1", "--late-energy", "--yes"];
-      assert.is((await edso(credit)).exit, 0);
       assert.match((await edso(credit)).error, /no\s+bill\s+1\s+with\s+an\s+excess/);
+      await ok("books adjust 2 --credit 5.00 --bill 1 --yes --text", "Wrong price");
       await ok("books adjust 2 --charge 1.20 --yes --text", "Key <b>");
       await jumpTo("2026-06-25");
       const [second] = await bills("2 --from 2026-06-24 --to 2026-06-25");
       assert.equal(
         second?.figures.lines.map(({ cents }) => cents),
-        [10, -excess, 120],
+        [10, -500, 120],
       );
       assert.equal(
         second?.figures.taxes.map(({ percent }) => percent),
         [20],
       );
-      assert.is(second?.figures.dueCents, first!.figures.dueCents + 130 - excess);
+      assert.is(second?.figures.dueCents, first!.figures.dueCents + 130 - 500);
       const debits = await order("debits");
       await jumpTo(debits.day);
       await pay(dated(debits.day, debits.entries.join("")));

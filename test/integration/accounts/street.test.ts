@@ -154,7 +154,7 @@ test("every household gets a bill that equals its balance, also after a move and
   assert.ok((left?.figures.stays[0]?.toMs ?? 0) < (joined?.figures.stays[0]?.fromMs ?? 0));
   const local = joined?.prices?.filter(({ kind }) => kind === "local").map((line) => line.priceMicroCoins);
   assert.equal(local?.sort(), [160_000, 210_000]);
-  assert.ok(issued.some(({ figures }) => figures.lines.some(({ kind }) => kind === "late")));
+  assert.ok(issued.some(({ finalSettlement }) => finalSettlement?.ownMicroCoins !== undefined));
   assert.ok((await readdir(join(root, "march"))).includes("all.pdf"));
 });
 

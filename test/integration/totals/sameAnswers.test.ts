@@ -60,7 +60,7 @@ for (const street of STREETS)
       }
     }));
 
-test("closed days cost History one block in any time zone, and dues only the blocks of their edges", () =>
+test("closed days cost History two blocks in any time zone, and dues only the blocks of their edges", () =>
   withTemporaryDirectory(async (data) => {
     const ledger = await randomLedger({ seed: 1, intervalMs: 900_000, blocks: 80, longestBlock: 24 });
     const gateway = new TotalsGateway(ledger, data);
@@ -73,7 +73,8 @@ test("closed days cost History one block in any time zone, and dues only the blo
       await read();
       return gateway.blocksRead;
     };
-    assert.is(await blocksOf(() => gateway.sums(edges)), 1);
+    // One to check the files, and one to check the state that says which readings are awaited.
+    assert.is(await blocksOf(() => gateway.sums(edges)), 2);
     // One to check the files, the new key, at most four at each edge, and the payments of one day.
     const read = await blocksOf(() => gateway.dues(midnight + 169, midnight + 265));
     assert.ok(read <= 12, `${read} blocks`);

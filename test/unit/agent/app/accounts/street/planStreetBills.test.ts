@@ -12,11 +12,13 @@ import { DAY_MS } from "../../../../../../agent/core/units.ts";
 import {
   ASH,
   billFiles,
+  correction,
   day,
   days,
   ELM,
   HOUSEHOLDS,
   inventedStreet,
+  lateReading,
   OAK,
   payment,
   supplied,
@@ -265,5 +267,54 @@ test("a home is unread if a gap in its readings touches the period", () => {
   assert.equal([isUnread(1, 4), isUnread(1, 5), isUnread(7, 9), isUnread(8, 9)], [false, true, true, false]);
   assert.not(isUnread(6, 6, null));
 });
+
+const LATE_READING = [lateReading(days(1, 2), correction(OAK, 1_000n))];
+
+testInDirectory(
+  "late energy without its blocks keeps the ledger's price, with a warning",
+  async (directory) => {
+    const final = { unchecked: [{ member: OAK, from: day(1), to: day(1) }] };
+    const { first, preview } = await planned(
+      directory,
+      { blocks: [{}, { late: LATE_READING, final }] },
+      days(1, 3),
+    );
+    assert.match(preview.warnings.join(), /lacks the blocks from 2027-01-01/);
+    assert.equal([first.figures.totalCents, first.finalSettlement.isIncomplete], [30, true]);
+  },
+);
+
+testInDirectory(
+  "a former member gets a bill for a difference that arrives after it has left",
+  async (directory) => {
+    const households = HOUSEHOLDS.map((one) =>
+      one.member === ELM ? { ...one, to: day(2), hasLeft: true } : one,
+    );
+    const sale = {
+      member: ELM,
+      kind: "sold",
+      counterparty: OAK,
+      cause: "neighbour-reading",
+      price: 200_000n,
+    };
+    const place = {
+      ref: { height: 3, section: "d", interval: day(1), place: 0 },
+      interval: day(1),
+      booked: day(3),
+    };
+    const amounts = { received: 0n, given: 1_000n, fuels: [], amount: 200_000n, fee: 0n, carbon: 0n };
+    const final = { differences: [{ ...sale, ...place, ...amounts }] };
+    const totals = { corrected: { generated: 0n, consumed: 1_000n } };
+    const plan = {
+      households,
+      head: { members: new Map([[OAK, { coverage: { gaps: [] }, totals }]]) },
+      blocks: [{ residuals: [supplied(ELM, 1_000n)] }, {}, { late: LATE_READING, final }, {}],
+    };
+    await issue(directory, plan, days(1, 3));
+
+    // The ledger's balance does not show that the third day was left out.
+    assert.equal((await planned(directory, plan, days(4, 5), { named: ["elm"] })).rows, ["new 0002 3 -20"]);
+  },
+);
 
 test.run();
