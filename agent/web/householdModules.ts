@@ -1,12 +1,17 @@
 /** Assembles the dashboard's back end: live status, ledger queries and the owner's files. */
+
+import type { LocalApi } from "../api/endpoints.ts";
 import type { HouseholdApi } from "../api/household/endpoints.ts";
 import { LedgerQueries, type LedgerQueriesModules } from "../app/statements/ledgerQueries.ts";
 import type { LedgerApi } from "../app/statements/ownLedger.ts";
 import type { OwnerFiles } from "../config/stored/ownerFiles.ts";
+import { isSiteAccount } from "../core/market/siteAccount.ts";
 import type { TotalsFiles } from "../history/totals/totalsFiles.ts";
-import { flatsCheck } from "./flatsCheck.ts";
 import { LiveStatus, type LiveStatusModules } from "./live/liveStatus.ts";
 import { ratesOf } from "./live/rates.ts";
+
+/** One answer about flats serves all visitors for this long. A new flat has no readings until several blocks later. */
+const FRESH_MS = 1_000;
 
 /** An obsolete cache of the History screen that earlier releases wrote. It is deleted on shutdown. */
 const FORMER_SUMS_FILE = "sums.json";
@@ -58,5 +63,21 @@ export function householdModules(dependencies: HouseholdDependencies): Household
     forecast,
     api,
     close: () => files.remove(FORMER_SUMS_FILE).catch(() => {}),
+  };
+}
+
+/**
+ * Returns a check whether the ledger holds the readings or accounts of flats, or has held them. It rejects with an
+ * `ApiError` while the agent does not respond.
+ */
+function flatsCheck(agent: Pick<LocalApi, "tariff" | "accounts">): () => Promise<boolean> {
+  let last: { readonly atMs: number; readonly answer: Promise<boolean> } | null = null;
+  const ask = async () =>
+    (await agent.tariff()).isSite ||
+    (await agent.accounts()).accounts.some(({ account }) => isSiteAccount(account));
+  return () => {
+    if (last === null || performance.now() - last.atMs > FRESH_MS)
+      last = { atMs: performance.now(), answer: ask() };
+    return last.answer;
   };
 }

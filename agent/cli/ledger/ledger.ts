@@ -14,17 +14,19 @@ import { type ErrorDetail, isAgentError } from "../../core/errors.ts";
 import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { height as heightOf, intervalIndex } from "../../core/units.ts";
+import { type CheckedTotals, checkTotals } from "../../history/totals/checkTotals.ts";
+import { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { nameOf, placesOf } from "../shared/options/gatewayOption.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { withProgressOver } from "../shared/terminal/progress.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { blockText } from "./blockText.ts";
 import { framesText } from "./framesText.ts";
 import { streetTerms } from "./streetTerms.ts";
 import { verifyLedger } from "./verify.ts";
-import { totalsText, verifyTotals } from "./verifyTotals.ts";
 
 type Flags = GatewayFlags & { readonly json?: boolean };
 type FramesFlags = Flags & { readonly interval: string };
@@ -220,4 +222,31 @@ function rosterHistoryText({ trail, base }: VerifyReport): string {
 function failureOf(code: string, detail: ErrorDetail): object {
   const { height = null, reason = code } = detail;
   return { schema: "edso.ledger-verify/1", ok: false, code, height, reason };
+}
+
+/**
+ * Checks the daily totals against the blocks. Returns null if the gateway has no totals.
+ *
+ * @param gateway the data directory and the name of its household
+ * @throws TotalsError `TOTALS_WRONG`, `TOTALS_SOURCE`
+ */
+async function verifyTotals(
+  source: LedgerSource,
+  context: LedgerContext,
+  gateway: { readonly dataDirectory: string; readonly name: () => string },
+  terminal: Terminal,
+): Promise<CheckedTotals | null> {
+  const head = (await source.head()) ?? { height: 0, base: 0 };
+  const files = new TotalsFiles(gateway.dataDirectory);
+  if ((await files.names()).length === 0) return null;
+  return checkTotals({ ...source, context, head, files, self: gateway.name() }, (days) =>
+    withProgressOver(terminal, { label: "Checking totals", total: days.length, unit: "days" }, days),
+  );
+}
+
+/** Formats the result as one line of the verification report. */
+function totalsText({ checked, unused }: CheckedTotals): string {
+  const rest =
+    unused === 0 ? "" : `; damaged or outdated files: ${unused} (not used; the agent will replace them)`;
+  return `  totals   files that match their blocks: ${checked}${rest}`;
 }

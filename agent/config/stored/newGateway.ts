@@ -30,7 +30,6 @@ import { isUtilityMeter } from "../settings/lineSettings.ts";
 import { type LoadOptions, parseConfig } from "../settings/load.ts";
 import { type ConfigInput, configJsonSchema, type LineConfig } from "../settings/schema.ts";
 import { renderConfig, SCHEMA_FILE_NAME } from "../settings/template.ts";
-import { hasRtcFromCard } from "./cardFiles.ts";
 import { meterKeyName, type NewMeterKey, writeMeterKeys } from "./meterKeyFiles.ts";
 import { ENROLMENT_FILE_NAME } from "./ownEnrolment.ts";
 
@@ -282,4 +281,14 @@ function unwritable(path: string): (cause: unknown) => never {
     const errno = cause instanceof Error && "code" in cause ? String(cause.code) : "";
     throw new FileError("CLI_FILE_UNWRITABLE", { path, errno }, cause);
   };
+}
+
+/**
+ * Returns true if the gateway runs on a card that was prepared for a real-time clock. The file lies beside the data
+ * directory, so it outlasts a reset.
+ *
+ * @source deploy/card/files/install.sh
+ */
+function hasRtcFromCard(dataDirectory: string): boolean {
+  return existsSync(resolve(dataDirectory, "../edso-card/rtc"));
 }

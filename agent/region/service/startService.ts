@@ -3,15 +3,27 @@ import type { BlockList } from "node:net";
 import { nodeVerifier } from "../../adapters/signer/nodeVerifier.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Database } from "../database/database.ts";
+import { EXCHANGE_JOB } from "../exchange/settleExchange.ts";
 import { regionApp } from "../http/app.ts";
 import { connectionOf } from "../http/connection.ts";
 import { type Handler, type Listener, listen, type TlsFiles } from "../http/listener.ts";
+import { maintainPartitions } from "../ingest/partitions.ts";
 import type { Region } from "../region.ts";
+import { SUMS_JOB } from "../reports/sums/recompute.ts";
+import { EMBEDDED_MAINTENANCE } from "./embeddedMaintenance.ts";
 import { frontApp, type RunningRegion } from "./frontApp.ts";
 import { type Job, repeatJob } from "./job.ts";
-import { JOBS } from "./jobs.ts";
 import { RegionMetrics } from "./metrics.ts";
 import { codeOf, RegionSupervisor } from "./regionSupervisor.ts";
+
+/** The background jobs of the service. */
+// biome-ignore format: a line a job
+const JOBS: readonly Job[] = [
+  EMBEDDED_MAINTENANCE,
+  { name: "partitions", everyMs: 3_600_000, run: maintainPartitions },
+  SUMS_JOB,
+  EXCHANGE_JOB,
+];
 
 export type TcpAddress = { readonly host: string; readonly port: number };
 

@@ -4,8 +4,11 @@ import type { AgentView } from "../../api/agentView.ts";
 import type { StatusView } from "../../api/status.ts";
 import type { SurplusApi } from "../../api/surplus.ts";
 import type { TreasurerApi } from "../../api/treasurer.ts";
+import type { VoterId } from "../../core/consensus/candidates.ts";
+import { decodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
 import { readBlock } from "../../core/ledger/blocks/block.ts";
 import { isLedgerCurrent } from "../../core/ledger/state/currentLedger.ts";
+import type { MemberId } from "../../core/membership/address.ts";
 import { registerOf } from "../../core/records/register.ts";
 import type { Height } from "../../core/units.ts";
 import { blockRun } from "../../history/storedBlocks.ts";
@@ -17,6 +20,7 @@ import type { CurtailmentService } from "../curtailment/curtailment.ts";
 import type { Duties } from "../duties/duties.ts";
 import type { DispatchService } from "../grid/dispatch.ts";
 import type { HealthMonitor } from "../health/healthMonitor.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
 import { ledgerHistory } from "../ledger/ledgerHistory.ts";
 import { isLedgerDamage } from "../ledger/ledgerOpening.ts";
 import type { CounterSeries } from "../metering/counterSeries.ts";
@@ -28,12 +32,12 @@ import type { Controllers } from "../surplus/startControllers.ts";
 import { admissionOf } from "./admissionNotices.ts";
 import { bidApi } from "./bidApi.ts";
 import { changesApi } from "./changesApi.ts";
-import { confirmations } from "./confirmations.ts";
 import { councilApi } from "./councilApi.ts";
 import { ownVoteOf } from "./councilOwnVote.ts";
 import { disconnectionsView } from "./disconnectionsView.ts";
 import type { FaultFacts } from "./faults.ts";
 import { type GovernanceApiModules, governanceApi } from "./governanceApi.ts";
+import { namesOf } from "./governanceView.ts";
 import { gridApi } from "./gridApi.ts";
 import { homeReports } from "./homeViews.ts";
 import { intervalViews } from "./intervalView.ts";
@@ -184,4 +188,29 @@ function standstillOf(facts: FaultFacts): "EPOCH_RENOUNCED" | "LEDGER_STANDS" | 
   const { settlement, voters } = streetStatus(facts);
   if (settlement.state === "no-quorum") return "LEDGER_STANDS";
   return voters.connected < voters.quorum ? "PEERS_TOO_FEW" : null;
+}
+
+/**
+ * Names the gateways that have confirmed the newest block, in roster order.
+ *
+ * A certificate holds only the first quorum of votes, so it would leave out a
+ * slower gateway that has confirmed the block too. After a restart or a synchronisation, it is all that is known.
+ *
+ * @param supporters the voters whose vote for the block has reached this gateway
+ */
+function confirmations(
+  ledger: Pick<LedgerService, "state" | "headCertificate" | "contextAt">,
+  supporters: readonly VoterId[],
+): readonly string[] {
+  const { state, headCertificate } = ledger;
+  if (headCertificate === null) return [];
+
+  const context = ledger.contextAt(state.height);
+  const { voters } = context.voters;
+  const certificate = decodeCommitCertificate(headCertificate, state.height, voters);
+  const signers = certificate.kind === "accept" ? certificate.value.signers.map(({ voter }) => voter) : [];
+
+  const confirmed = new Set([...signers, ...supporters]);
+  const nameOf = namesOf(context);
+  return voters.filter(({ id }) => confirmed.has(id)).map(({ id }) => nameOf(id as MemberId));
 }

@@ -1,16 +1,19 @@
 /** Builds the status of a running gateway from its services. */
 
-import type { OfficeView, StatusView } from "../../api/status.ts";
+import type { EpochView, OfficeView, StatusView } from "../../api/status.ts";
 import type { ProtocolVersionView } from "../../api/streetInfo.ts";
 import { maxFaulty } from "../../core/consensus/quorum.ts";
 import {
   contextOfNext,
   type LedgerContext,
+  newestEpoch,
   rosterWithPendingChange,
 } from "../../core/ledger/state/context.ts";
 import type { OfficeRecord } from "../../core/ledger/state/officeRecord.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { baseHeight } from "../../core/membership/epoch.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
+import { memberNames } from "../../core/membership/memberNames.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { Height, Round, UnixMs } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -19,7 +22,6 @@ import type { Outbox } from "../../ports/outbox.ts";
 import type { Transport } from "../../ports/transport.ts";
 import type { Refusals } from "../base/refusals.ts";
 import type { ActiveBlocker } from "../voting/votingBlockers.ts";
-import { epochView } from "./epochView.ts";
 import { mandateView, namesOf } from "./governanceView.ts";
 
 /** The inputs of the status. */
@@ -139,4 +141,22 @@ function transportRefusals(transport: Transport): StatusView["refusals"] {
 
 function rfc3339(at: UnixMs): string {
   return new Date(at).toISOString();
+}
+
+/** Says whether the newest epoch began with a recovery, and whether that is proven. */
+function epochView(context: LedgerContext): EpochView {
+  const epoch = newestEpoch(context);
+  const { recovery, number, chainId } = epoch;
+  if (recovery === null) return { number, chainId, recovery: null };
+  const nameOf = memberNames(context.genesis, recovery.roster);
+  return {
+    number,
+    chainId,
+    recovery: {
+      proven: recovery.isProven,
+      afterHeight: baseHeight(epoch),
+      reporters: recovery.reporters.map(nameOf),
+      lost: recovery.lost.map(nameOf),
+    },
+  };
 }

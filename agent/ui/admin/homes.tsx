@@ -8,6 +8,8 @@ import type { AccountsState } from "../../web/accounts/accountsViews.ts";
 import type { HomesView } from "../../web/admin/adminViews.ts";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
 import { isEarlierHome } from "../accounts/earlier.ts";
+import { runJob } from "../accounts/jobs.ts";
+import type { Answer } from "../gateway.ts";
 import { lastEvent } from "../home/live.ts";
 import { t } from "../messages.ts";
 import type { PageData } from "../ownerPage.tsx";
@@ -15,9 +17,11 @@ import { Title } from "../pageParts.tsx";
 import { useAction } from "../shared/action.ts";
 import { Button, FormFault, LinkButton, LinkRow, Notice } from "../shared/form.tsx";
 import { money } from "../shared/format.ts";
+import { usePolledQuery } from "../shared/query.ts";
 import { explained, stateText, texts } from "./messages.ts";
 import { reportParts } from "./reportParts.ts";
-import { useBalances } from "./useBalances.ts";
+
+const REFRESH_MS = 30_000;
 
 type Props = PageData<HomesView> & { readonly balances: AccountsState | null };
 
@@ -158,4 +162,14 @@ function Actions({ home, send, owner }: Props & { readonly home: Home }): VNode 
       <FormFault action={action} />
     </>
   );
+}
+
+/** Reads the households' balances, or returns null while they are unknown. The accounts' own screens name the cause. */
+function useBalances({ keepsAccounts, isSite }: OwnerState): AccountsState | null {
+  const read = async (): Promise<Answer<AccountsState | null>> => {
+    const job =
+      keepsAccounts && !isSite ? await runJob<AccountsState>("state", {}, () => {}).catch(() => null) : null;
+    return { kind: "done", value: job?.result.damage.length === 0 ? job.result : null };
+  };
+  return usePolledQuery(read, REFRESH_MS).value;
 }

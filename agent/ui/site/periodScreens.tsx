@@ -3,6 +3,7 @@
  */
 
 import type { VNode } from "preact";
+import type { UploadFactsView } from "../../api/uploadNotices.ts";
 import type { BillMessages } from "../../app/accounts/bills/billMessages.ts";
 import {
   costTable,
@@ -13,13 +14,14 @@ import {
 } from "../../app/accounts/bills/billParts.ts";
 import { laterDate } from "../../input/calendar.ts";
 import type { AccountPageView, HousePageView, PeriodFrame, TotalsView } from "../../web/site/siteViews.ts";
-import { SITE_API } from "../gateway.ts";
+import { askSite, SITE_API } from "../gateway.ts";
 import type { Children } from "../shared/form.tsx";
 import { Markup } from "../shared/markup.ts";
+import { useQuery } from "../shared/query.ts";
 import { type Column, Table } from "../shared/table.tsx";
+import { UploadFacts, uploadTexts } from "../uploads/uploadFacts.tsx";
 import { BestTimePanel } from "./bestTimePanel.tsx";
 import { localBillMessages, siteMessages } from "./siteMessages.ts";
-import { UploadsPanel } from "./uploadsPanel.tsx";
 
 type Own = AccountPageView["own"];
 type Props<View> = { readonly view: View; readonly w: BillMessages };
@@ -275,4 +277,16 @@ function staysText({ stays }: Own, w: BillMessages): string {
 function dayText(local: string, w: BillMessages, isEnd = false): string {
   const [day = "", time] = local.split(" ");
   return w.calendar(isEnd && time === undefined ? laterDate(day, -1) : day, { dateStyle: "medium" });
+}
+
+/** Tells a tenant that the site uploads its totals. It stays empty if the site does not. */
+function UploadsPanel({ account }: { readonly account: string }): VNode | null {
+  const { value } = useQuery(`accounts/${account}/uploads`, askSite<UploadFactsView>);
+  if (!value?.recipients?.length) return null;
+  return (
+    <section>
+      <h2>{uploadTexts.title}</h2>
+      <UploadFacts {...value} />
+    </section>
+  );
 }

@@ -19,7 +19,6 @@ import { draft } from "./draft.ts";
 import { JoinAgain } from "./joinByInvitation.tsx";
 import type { Place, StepProps } from "./setupState.ts";
 import { Heading } from "./stepParts.tsx";
-import { WhatToKeep } from "./whatToKeep.tsx";
 
 type Props = StepProps & { readonly place: Place<"member"> };
 
@@ -125,5 +124,19 @@ function Reading({ role, powerW, ageSeconds }: AgentState["meters"][number]): VN
       {ageSeconds === null && <span class="quiet">{t.settled.neverRead}</span>}
       {ageSeconds !== null && shown !== null && <b>{`${shown.value} ${shown.unit}`}</b>}
     </li>
+  );
+}
+
+/** Explains every code and key of the setup in one place, by who has to keep it. */
+function WhatToKeep(): VNode {
+  return (
+    <details>
+      <summary>{t.keep.title}</summary>
+      {t.keep.holders.map(({ who, what }) => (
+        <p class="quiet">
+          <b>{who}</b> {what}
+        </p>
+      ))}
+    </details>
   );
 }

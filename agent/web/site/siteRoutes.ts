@@ -5,6 +5,7 @@
 
 import { type Context, Hono } from "hono";
 import * as z from "zod";
+import type { UploadFactsView } from "../../api/uploadNotices.ts";
 import { billLostError, loadBill } from "../../app/accounts/bills/billFiles.ts";
 import { BILL_STYLE } from "../../app/accounts/bills/billStyle.ts";
 import { documentOf } from "../../app/accounts/bills/documentOf.ts";
@@ -22,6 +23,7 @@ import { signInByCode } from "../access/codeSignIn.ts";
 import { endSession, sessionOf } from "../access/cookies.ts";
 import { auditOf, isOwner, visitorOf } from "../access/visitors.ts";
 import { refuse, withValidBody } from "../guards.ts";
+import type { HouseholdModules } from "../householdModules.ts";
 import { Lockout } from "../lockout.ts";
 import type { PageParts } from "../pageParts.ts";
 import { signInRequest } from "../requestSchemas.ts";
@@ -36,7 +38,6 @@ import {
   totalsView,
 } from "./siteQueries.ts";
 import type { SiteVisitor } from "./siteViews.ts";
-import { uploadFactsView } from "./uploadFacts.ts";
 
 const STYLE_PATH = "/page/v1/site/bill.css";
 
@@ -189,4 +190,14 @@ async function tenantOf({ modules }: PageParts, number: string) {
   const account = readSiteAccount(number);
   const code = account && (await readTenants(modules.dataDirectory))[account]?.code;
   return account && code ? { account, code } : null;
+}
+
+/** Collects what a tenant sees of the site's uploads. It has no figures. */
+async function uploadFactsView(household: Pick<HouseholdModules, "now">): Promise<UploadFactsView> {
+  const {
+    recipients = [],
+    isForbidden = false,
+    isDelegated = false,
+  } = (await household.now()).home?.uploads ?? {};
+  return { isForbidden, isDelegated, recipients: recipients.map(({ withheld: _, ...told }) => told) };
 }
