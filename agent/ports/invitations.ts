@@ -96,7 +96,7 @@ export type DialInviter = (
 export interface PassChannel {
   /** Asks a connected neighbour for this gateway's pass. Returns the untrusted response, or null if there is none. */
   fetch(peerId: string): Promise<Uint8Array | null>;
-  /** Presents a pass to the relay at `address`. A relay of an older release turns it away. */
+  /** Presents a pass to the relay at `address`. */
   present(address: string, pass: Pass): Promise<"accepted" | "turned-away" | "unreachable">;
 }
 

@@ -149,8 +149,7 @@ export interface RequestChannel {
 }
 
 /**
- * The protocol by which gateways learn each other's public addresses. Older releases do not support it and
- * refuse its requests.
+ * The protocol by which gateways learn each other's public addresses.
  */
 export interface PublicPeerChannel extends RequestChannel {
   /** The port on which this gateway accepts connections from outside, or null if it accepts none. */
@@ -172,7 +171,7 @@ export interface PublicPeerChannel extends RequestChannel {
 /** Validates a note of the surplus signal, with the same effects as a {@link GossipValidator}. */
 export type NoteValidator = (bytes: Uint8Array) => Promise<Verdict<unknown>>;
 
-/** The gossip topic of the surplus signal. Older releases do not subscribe to it. */
+/** The gossip topic of the surplus signal. */
 export interface SurplusTopic {
   /** Sets the validator. Without one, notes are ignored. */
   serve(validate: NoteValidator | null): void;

@@ -164,8 +164,7 @@ export function isMark(name: string): boolean {
 }
 
 /**
- * Writes the mark without syncing, because it must survive a crash but not a power cut. Older releases read
- * only the first count.
+ * Writes the mark without syncing, because it must survive a crash but not a power cut.
  */
 function writeMark(directory: string, bootId: string, { early, all }: Ended): Promise<void> {
   return writeFile(markOf(directory), `${bootId} ${early} ${all}`);

@@ -24,7 +24,7 @@ export async function endFormerTenantsKeys(
   const { intervalMs } = genesis;
   const { keys } = await files.choices();
 
-  // Earlier releases did not date their keys, so these count as the present tenant's.
+  // A stored key without a date counts as the present tenant's.
   const dated = keys.map((key) =>
     deviceOfHash(key.hash) === null ? key : { ...key, createdAtMs: key.createdAtMs ?? nowMs },
   );

@@ -132,7 +132,7 @@ export function serviceFiles({
   return files.flatMap((file) => (file === undefined ? [] : [resolve(dataDirectory, file)]));
 }
 
-/** The time and the height follow the version in one text, so that earlier releases can still open the file. */
+/** The time and the height follow the version in one text. */
 export function encodeContents({ name, version, madeAtMs, neighboursAt, files }: BackupContents): Uint8Array {
   const later = madeAtMs === undefined ? [] : [new Date(madeAtMs).toISOString(), neighboursAt ?? []].flat();
   return encode([name, [version, ...later].join(AT), files]);

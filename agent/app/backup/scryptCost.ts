@@ -5,7 +5,7 @@ export type ScryptCost = { readonly log2N: number; readonly r: number; readonly 
 
 /**
  * The cost of every file that edso writes. Each guess takes 64 MiB and two passes. The source lists this beside one
- * pass with 128 MiB, which earlier releases wrote and which is nearly a third of a small board's memory.
+ * pass with 128 MiB, which is nearly a third of a small board's memory.
  *
  * @source OWASP Password Storage Cheat Sheet, "scrypt"
  */

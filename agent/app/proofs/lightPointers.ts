@@ -1,6 +1,6 @@
 /**
  * A light node's pointers to records. The folder `pointers/` has one file for each owner, and a file `position` with
- * the last block that was searched. Older releases ignore the folder.
+ * the last block that was searched.
  *
  * @source docs/reference/protocol/proofs.md, "Pointers to records"
  */

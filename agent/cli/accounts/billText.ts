@@ -81,7 +81,7 @@ export function counterWarningTexts(warnings: readonly CounterWarning[]): readon
   });
 }
 
-/** Names the settings that new bills would lack. They are issued all the same, as in earlier releases. */
+/** Names the settings that new bills would lack. They are issued all the same. */
 export function settingsWarnings(settings: BillSettings, bills: BillsPlan["bills"]): readonly string[] {
   const missing = missingSettings(settings);
   if (missing.length === 0 || bills.every(({ standing }) => standing !== "new")) return [];

@@ -27,7 +27,7 @@ const holding = z.object({
   direction: z.enum(["consumption", "generation"]).nullable(),
   /** The first day, and the day after the last. Null means that there is no such limit. */
   from: z.iso.date().nullable(),
-  // Release 0.3.0 stored a last day of 9999-12-31, which means no end, in this form.
+  // A stored file may have this form for a last day of 9999-12-31, which means no end.
   to: z.preprocess((day) => (day === "+010000-01" ? null : day), z.iso.date().nullable()),
   /** The name of a tariff in `bill.yaml`. Without one, the standard prices apply. */
   tariff: z.string().optional(),

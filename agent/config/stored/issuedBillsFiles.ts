@@ -23,7 +23,7 @@ import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 const DIRECTORY = `${ACCOUNTS_DIRECTORY}/bills`;
 const FILE_NAME = /^issued-(\d+)\.json$/;
 const HASH = /^[0-9a-f]{64}$/;
-/** Release 0.3.0 reads lists of up to 1 MiB. It wrote larger ones, which must open too. */
+/** Keeps a new list below 1 MiB. A stored one may be larger. */
 const BILLS_PER_FILE = 4_000;
 const NAMES_PER_READ = 1_024;
 

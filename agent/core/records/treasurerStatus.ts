@@ -10,7 +10,7 @@ import type { Hash } from "../hash.ts";
 import { SIGNATURE_BYTES } from "../signature.ts";
 import { DIGEST, fieldsOf, orNull, plain } from "./form.ts";
 
-/** A request for the bill with this hash asks for the status. Release 0.3.0 forwards it, and refuses to answer it. */
+/** A request for the bill with this hash asks for the status. */
 export const STATUS_REQUEST = "0".repeat(64) as Hash;
 
 export type TreasurerStatus = {

@@ -73,7 +73,6 @@ const PRINTABLE = /^[\x20-\x7e]*$/;
 
 /**
  * The request for the street's current terms for records, which an invited gateway can send between the other two.
- * An older release does not respond to it.
  */
 export const TERMS_REQUEST = encode("terms");
 
@@ -87,7 +86,7 @@ export function readTermsAnswer(encoded: Uint8Array): Verdict<RecordOffer | null
   return decode(encoded, nullable(recordOfferDecoder), MAX_JOIN_ANSWER_BYTES);
 }
 
-/** An admitted home's request for its own pass, to which only its inviter responds. An older release does not. */
+/** An admitted home's request for its own pass, to which only its inviter responds. */
 export const PASS_REQUEST = encode("pass");
 
 /** The states of a home that joins a street. */
@@ -105,7 +104,7 @@ export type JoiningProgress = {
 /** The response to {@link PROGRESS_REQUEST}. `epoch` is the street's current epoch. */
 export type ProgressAnswer = { readonly progress: JoiningProgress; readonly epoch: number };
 
-/** An accepted home's request for the progress of its admission. An older release does not respond to it. */
+/** An accepted home's request for the progress of its admission. */
 export const PROGRESS_REQUEST = encode("progress");
 
 /** Converts a home's progress to its CBOR value. */

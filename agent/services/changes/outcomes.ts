@@ -28,7 +28,7 @@ export type LedgerHead = { readonly next: LedgerContext; readonly state: LedgerS
 
 type Found = SettledTransaction & { readonly height: Height };
 
-/** Earlier releases left the files of applied transactions for years. The search for them covers a week. */
+/** An adopted transaction may have been applied years ago. The search for its block covers a week. */
 const MAX_BLOCKS_FOR_ADOPTED = 672;
 
 /** The key with which each waiting transaction was last verified. A long queue would otherwise delay every block. */

@@ -46,7 +46,7 @@ export function unchangedNote(meter: UnchangedMeter, nowMs: number): FoundFault 
   return fault("METER_UNCHANGED", "info", {
     subject: `${point ?? role}, meter ${serial}`,
     lastedMs: nowMs - sinceMs,
-    says: sentence(`${nameOf(meter)} has shown the same values for more than a day`),
+    says: sentence(`${mismatchedMeterText(meter)} has shown the same values for more than a day`),
     energy: `It counted about ${(dailyWh / 1_000).toFixed(1)} kWh a day before.`,
   });
 }
@@ -55,13 +55,13 @@ export function unchangedNote(meter: UnchangedMeter, nowMs: number): FoundFault 
 export function misplacedFault(meter: Pick<CounterMismatch, "point" | "role" | "serial">): FoundFault {
   return fault("METER_MISPLACED", "error", {
     subject: `${meter.point ?? meter.role}, meter ${meter.serial}`,
-    says: sentence(`${nameOf(meter)} has changed places with another meter of this gateway`),
+    says: sentence(`${mismatchedMeterText(meter)} has changed places with another meter of this gateway`),
   });
 }
 
 function counterFault(mismatch: CounterMismatch, nowMs: number): FoundFault {
   const { point, role, serial, cause, sinceMs, untilMs } = mismatch;
-  const name = nameOf(mismatch);
+  const name = mismatchedMeterText(mismatch);
   const about = (says: string) => ({
     subject: `${point ?? role}, meter ${serial}`,
     lastedMs: nowMs - sinceMs,
@@ -114,7 +114,11 @@ function energyOf({ cause, counted, implied }: CounterMismatch): string {
   return `${hasSign ? "It has counted" : "This affects"} about ${energies.join(" and ")}.`;
 }
 
-function nameOf({ point, role, serial }: Pick<CounterMismatch, "point" | "role" | "serial">): string {
+function mismatchedMeterText({
+  point,
+  role,
+  serial,
+}: Pick<CounterMismatch, "point" | "role" | "serial">): string {
   if (point === null) return `the ${role} meter ${serial}`;
   return point === MAIN_NAME ? `the main meter ${serial}` : `the meter ${serial} of ${point}`;
 }

@@ -1,6 +1,6 @@
 /**
  * Fetches the readings that have been waiting during a standstill. Unlike the ordinary sync, it asks all neighbours
- * at the same time, so that a slow one delays no other. It uses the ordinary request, which every release answers.
+ * at the same time, so that a slow one delays no other. It uses the ordinary request.
  *
  * @source docs/reference/protocol/standstill.md, "Fetching the readings"
  */

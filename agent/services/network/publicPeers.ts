@@ -190,7 +190,7 @@ export class PublicPeerService {
       const received = await channel.ask(peerId, encodePublicPeerUpdate(news, this.#roster), LIMITS);
       return this.#read(received, peerId);
     } catch (error) {
-      // The peer has gone, is busy, or runs an older release without this protocol.
+      // The peer has gone, or is busy.
       if (isAgentError(error)) return null;
       throw error;
     }

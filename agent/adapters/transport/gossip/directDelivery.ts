@@ -1,7 +1,7 @@
 /**
  * Direct delivery on the LAN. A gateway sends its own message to every LAN neighbour and attaches a note that
  * lists these recipients, so that nobody forwards the message to them. Only the routing changes. Frames,
- * limits, validation and peer scoring remain gossipsub's, so older releases are compatible.
+ * limits, validation and peer scoring remain gossipsub's.
  *
  * A note is trusted only if it comes from a LAN neighbour, and only about LAN neighbours. A neighbour
  * therefore cannot stop messages from being forwarded to gateways outside the LAN.

@@ -1,6 +1,6 @@
 /**
  * The gossip topic of the surplus signal's notes. Every gateway subscribes to it, so that notes cross a
- * gateway whose own signal is off. Older releases do not subscribe, and are never sent a note.
+ * gateway whose own signal is off.
  */
 import { type GossipSub, TopicValidatorResult } from "@chainsafe/libp2p-gossipsub";
 import type { NoteValidator, SurplusTopic } from "../../../ports/transport.ts";

@@ -14,7 +14,6 @@ import { hostOf, isThroughRelay } from "../hosts.ts";
 import { RequestStreams, type RequestStreamsOptions } from "../requests/requestStreams.ts";
 import type { PeerLinks } from "./peerLinks.ts";
 
-/** The protocol id. Older releases refuse it. */
 const RUN_PROTOCOL = "/edso/run/1";
 
 const RUN_BYTES = 16;

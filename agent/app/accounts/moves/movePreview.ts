@@ -92,7 +92,7 @@ export function backdatedPostings(steps: readonly AccountStep[]): MovesDescripti
   return postings.filter(({ account }) => account !== HOUSE);
 }
 
-/** Earlier releases stored the names of a list with look-alike characters replaced. */
+/** A stored name may have its look-alike characters replaced. */
 function isSameName(one: string, other: string): boolean {
   return one.normalize("NFKC") === other.normalize("NFKC");
 }

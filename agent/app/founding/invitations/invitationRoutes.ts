@@ -29,8 +29,7 @@ export type OwnReach = {
  * relay is configured, at least one relay is included.
  *
  * @param own this gateway's enrolment
- * @param named addresses from the installer, which replace the known ones and automatic connections, so that
- *   earlier releases can read the code
+ * @param named addresses from the installer, which replace the known ones and automatic connections
  * @throws InvitationError `INVITATION_ADDRESS`, `INVITATION_NO_WAY`
  */
 export async function invitationRoutes(

@@ -251,7 +251,7 @@ function leafForEach<Entry>(name: string, form: Form<Entry>, max: number): Encod
   };
 }
 
-/** Encodes a part that has one leaf while it is in use. An unused part leaves the root as earlier releases had it. */
+/** Encodes a part that has one leaf while it is in use. An unused part does not affect the root. */
 function leafUnlessNull<Value>(name: string, form: Form<Value>): Encoding<Value> {
   const leaves = (value: Value): readonly Uint8Array[] => {
     const written = form.write(value);
