@@ -8,7 +8,7 @@ import { configPath } from "../../config/settings/configPath.ts";
 import { COMMUNITY_DIRECTORY } from "../../config/stored/communityFile.ts";
 import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { agentOf, nameOf, placesOf } from "../shared/options/gatewayOption.ts";
+import { agentOf, configuredName, placesOf } from "../shared/options/gatewayOption.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 
 type Flags = { readonly data: string; readonly yes?: boolean };
@@ -26,7 +26,7 @@ export function resetCommand(dependencies: BaseDependencies): Command {
 async function reset(flags: Flags, dependencies: BaseDependencies): Promise<void> {
   const { terminal, openLedger, env } = dependencies;
   const { dataDirectory } = placesOf(flags, dependencies);
-  const name = nameOf(flags, dependencies);
+  const name = configuredName(flags, dependencies);
   const config = resolve(configPath(flags, env));
   const print = (...lines: readonly string[]) =>
     terminal.out(wrapped([...lines, ""].join("\n"), terminal.columns));

@@ -18,7 +18,7 @@ import { type CheckedTotals, checkTotals } from "../../history/totals/checkTotal
 import { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
-import { nameOf, placesOf } from "../shared/options/gatewayOption.ts";
+import { configuredName, placesOf } from "../shared/options/gatewayOption.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { withProgressOver } from "../shared/terminal/progress.ts";
 import type { Terminal } from "../shared/terminal/terminal.ts";
@@ -110,7 +110,7 @@ async function show(height: string | undefined, flags: Flags, dependencies: CliD
 
 async function frames(flags: FramesFlags, dependencies: CliDependencies): Promise<void> {
   const interval = intervalIndex(wholeNumber("--interval", flags.interval, 0, Number.MAX_SAFE_INTEGER));
-  const name = nameOf(flags, dependencies);
+  const name = configuredName(flags, dependencies);
   const { dataDirectory } = placesOf(flags, dependencies);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const self = await ownMember(context.roster, name, dataDirectory);
@@ -137,7 +137,7 @@ function verify(flags: Flags, dependencies: CliDependencies): Promise<void> {
     }
     const verified = await verifyLedger(source, context, terminal);
     const { dataDirectory } = placesOf(flags, dependencies);
-    const gateway = { dataDirectory, name: () => nameOf(flags, dependencies) };
+    const gateway = { dataDirectory, name: () => configuredName(flags, dependencies) };
     const totals = await verifyTotals(source, context, gateway, terminal);
     const report = { ...verified, ...(totals && { totals }) };
     if (flags.json === true) json(report);

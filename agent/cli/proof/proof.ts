@@ -21,7 +21,7 @@ import { withLedger } from "../ledger/ledger.ts";
 import { streetTerms } from "../ledger/streetTerms.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
-import { nameOf, placesOf } from "../shared/options/gatewayOption.ts";
+import { configuredName, placesOf } from "../shared/options/gatewayOption.ts";
 import {
   intervalOption,
   type PeriodFlags,
@@ -117,7 +117,7 @@ async function write(
   want: (genesis: GenesisBody, streetZone: string | null) => Wanted,
 ): Promise<void> {
   const { terminal } = dependencies;
-  const member = flags.member ?? nameOf(flags, dependencies);
+  const member = flags.member ?? configuredName(flags, dependencies);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const ledger = { source, context };
     const { currency, timeZone, state } = await streetTerms(ledger, terminal);

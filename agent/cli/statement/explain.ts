@@ -41,7 +41,7 @@ import { withLedger } from "../ledger/ledger.ts";
 import { streetTerms } from "../ledger/streetTerms.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
-import { nameOf } from "../shared/options/gatewayOption.ts";
+import { configuredName } from "../shared/options/gatewayOption.ts";
 import { timeOf } from "../shared/options/period.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { explainedText } from "./explainedLine.ts";
@@ -76,7 +76,7 @@ async function explainLine(text: string, flags: Flags, dependencies: CliDependen
       `${text} is not a valid line reference`,
       "use a reference from `edso statement`, such as 12-359083579-t0",
     );
-  const self = nameOf(flags, dependencies);
+  const self = configuredName(flags, dependencies);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const { currency, timeZone } = await streetTerms({ source, context }, dependencies.terminal);
     const time = timeOf(flags, dependencies, "local", timeZone);

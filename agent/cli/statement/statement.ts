@@ -31,7 +31,7 @@ import { streetTerms, warnOfNoPrices } from "../ledger/streetTerms.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { type CsvFlags, separatorOf, withCsv } from "../shared/options/csvOption.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
-import { nameOf, placesOf } from "../shared/options/gatewayOption.ts";
+import { configuredName, placesOf } from "../shared/options/gatewayOption.ts";
 import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../shared/options/period.ts";
 import { summaryCsv, summaryText } from "./summaryText.ts";
 import { statementCsv, statementText } from "./text.ts";
@@ -61,7 +61,7 @@ export function statementCommand(dependencies: CliDependencies): Command {
 
 async function print(flags: Flags, dependencies: CliDependencies): Promise<void> {
   const { terminal } = dependencies;
-  const member = flags.member ?? nameOf(flags, dependencies);
+  const member = flags.member ?? configuredName(flags, dependencies);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const { intervalMs } = context.genesis;
     const terms = await streetTerms({ source, context }, terminal);

@@ -15,6 +15,6 @@ export function placesOf(flags: GatewayFlags, { env }: BaseDependencies): Gatewa
   return loadGatewayPaths(configPath(flags, env), env);
 }
 
-export function nameOf(flags: GatewayFlags, { env }: BaseDependencies): string {
+export function configuredName(flags: GatewayFlags, { env }: BaseDependencies): string {
   return loadName(configPath(flags, env), env);
 }
