@@ -87,11 +87,9 @@ function chosenAmong(changes: readonly ChangeView[], ids: readonly string[]): re
   }
   // Prices go before a long batch, which could delay them beyond their start, but after the upgrade that they may need.
   const chosen = changes.filter(({ id }) => ids.includes(id));
-  return [
-    ...chosen.filter(({ kind }) => kind === "rules"),
-    ...chosen.filter(({ kind }) => kind === "policy"),
-    ...chosen.filter(({ kind }) => kind !== "rules" && kind !== "policy"),
-  ];
+  const lastPrices = chosen.findLastIndex(({ kind }) => kind === "policy");
+  const first = chosen.filter(({ kind }, at) => kind === "policy" || (kind === "rules" && at < lastPrices));
+  return [...first, ...chosen.filter((change) => !first.includes(change))];
 }
 
 function renewed(

@@ -15,7 +15,7 @@ export const en = {
   upgrade: (from: number, to: number) =>
     `Your signature moves the street from protocol version ${from} to ${to}`,
   upgradeText:
-    "The new version applies only to later blocks. This cannot be undone, and the gateways cannot return to a release without that version.",
+    "What is already settled does not change. The upgrade cannot be undone, and the gateways cannot return to a release without that version.",
 };
 
 export const de: typeof en = {
@@ -36,5 +36,5 @@ export const de: typeof en = {
   forget: "Jetzt vergessen",
   upgrade: (from, to) => `Ihre Signatur stellt die Gemeinschaft von Protokollversion ${from} auf ${to} um`,
   upgradeText:
-    "Die neue Version gilt nur für spätere Blöcke. Das lässt sich nicht rückgängig machen, und die Gateways können nicht zu einer Softwareversion zurückkehren, die sie nicht unterstützt.",
+    "Was schon abgerechnet ist, ändert sich nicht. Der Wechsel lässt sich nicht rückgängig machen, und die Gateways können nicht zu einer Softwareversion zurückkehren, die sie nicht unterstützt.",
 };
