@@ -182,7 +182,7 @@ export const statusView = z.object({
   microgrid: z.object({ id: z.string(), chainId: hash, mode: z.enum(["islanded", "grid-tied"]) }),
   epoch: epochView,
   now: z.string(),
-  health: healthView.optional().describe("The verdict and all current faults. Absent in older versions."),
+  health: healthView.describe("The verdict and all current faults."),
   clock: clockTrust,
   isClockAssumed: z
     .boolean()

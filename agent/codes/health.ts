@@ -13,7 +13,6 @@ const OTHER_RELAY =
 
 // biome-ignore format: a row a code
 export const HEALTH = {
-  AGENT_OUTDATED: { what: "The running agent is from an older release, and does not report all faults.", next: "restart it with `sudo systemctl restart edso`" },
   AGENT_SILENT: { what: "the agent is not running or not responding", next: "find the cause with `sudo edso logs service`, fix it, then run `sudo systemctl restart edso`" },
   AGREEMENT_CERTIFIED_INVALID: { what: "a quorum has certified a block that this gateway considers invalid", next: "do not change the data directory, and inform the GridAdmin" },
   AMNESIA: { what: "this gateway may have lost the record of its earlier consensus votes, because its disk is new or restored or its journal is damaged", next: "no action is needed: the gateway automatically asks to vote again, and a quorum of the other gateways grants that; without a quorum, the street must be recovered (see `edso recover --help`)" },

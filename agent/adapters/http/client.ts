@@ -36,25 +36,7 @@ export function agentClient(socketPath: string, options: AgentClientOptions = {}
   const api = Object.fromEntries(calls) as Omit<LocalApi, "commits">;
   return {
     ...api,
-    blocks: blocksOfAnyRelease(api),
     commits: ({ after, signal }) => commits(target, after, signal),
-  };
-}
-
-/**
- * Falls back to one block per request for agents of older releases, which have no route for ranges of blocks.
- */
-function blocksOfAnyRelease({ block, blocks }: Pick<LocalApi, "block" | "blocks">): LocalApi["blocks"] {
-  let hasRoute = true;
-  return async (range) => {
-    try {
-      if (hasRoute) return await blocks(range);
-    } catch (error) {
-      if (!isRefusedAs(error, "API_NO_SUCH_ROUTE")) throw error;
-      hasRoute = false;
-    }
-    const stored = range.from > range.to ? null : await block(range.from);
-    return stored === null ? [] : [stored];
   };
 }
 

@@ -17,7 +17,6 @@ import { lastSequence } from "../../core/ledger/transactions/validateTransaction
 import { memberNames } from "../../core/membership/memberNames.ts";
 import { datedText } from "../../history/datedText.ts";
 import { waitingTransactions } from "../prices/tariffStreet.ts";
-import { refusalCodeOf } from "./changeError.ts";
 
 const MAX_IN_NOTICE = 20;
 
@@ -69,12 +68,8 @@ export function isBehindGap({ code }: ChangeView): boolean {
   return code === "CHANGE_STUCK";
 }
 
-/** Lists an agent's changes. An agent of an earlier release keeps none. */
-export function listChanges(agent: Pick<LocalApi, "changes">): Promise<readonly ChangeView[]> {
-  return agent.changes().then(
-    ({ changes }) => changes,
-    (error: unknown) => (refusalCodeOf(error) === "API_NO_SUCH_ROUTE" ? [] : Promise.reject(error)),
-  );
+export async function listChanges(agent: Pick<LocalApi, "changes">): Promise<readonly ChangeView[]> {
+  return (await agent.changes()).changes;
 }
 
 /** Returns the GridAdmin's transactions that a stopped gateway will offer at its next start, in order. */

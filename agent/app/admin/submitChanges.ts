@@ -92,23 +92,16 @@ async function send(
   files: readonly Uint8Array[],
   replaces: readonly string[],
 ): Promise<readonly TransactionView[]> {
-  if (files.length > 1 || replaces.length > 0)
-    try {
-      const { changes } = await agent.submitChanges({ transactions: files.map(toHex), replaces });
-      const schema = "edso.transaction/1";
-      return changes.map(({ transaction: id, signer, sequence, kind, what }) => ({
-        schema,
-        id,
-        signer,
-        sequence,
-        kind,
-        what,
-      }));
-    } catch (error) {
-      // An agent of an earlier release takes one transaction at a time.
-      if (refusalCodeOf(error) !== "API_NO_SUCH_ROUTE") throw error;
-    }
-  const views: TransactionView[] = [];
-  for (const file of files) views.push(await agent.submit(file));
-  return views;
+  if (files.length <= 1 && replaces.length === 0) return Promise.all(files.map((file) => agent.submit(file)));
+
+  const { changes } = await agent.submitChanges({ transactions: files.map(toHex), replaces });
+  const schema = "edso.transaction/1";
+  return changes.map(({ transaction: id, signer, sequence, kind, what }) => ({
+    schema,
+    id,
+    signer,
+    sequence,
+    kind,
+    what,
+  }));
 }

@@ -1,9 +1,8 @@
 /** Describes parts of the agent's status. The diagnosis and the commands that show the status share these texts. */
 
-import type { FaultView, HealthView } from "../../api/health.ts";
+import type { FaultView } from "../../api/health.ts";
 import type { RegionView } from "../../api/region.ts";
 import type { StatusView } from "../../api/status.ts";
-import { CODES } from "../../codes/codes.ts";
 import type { UpdateTrial } from "../../ports/machine.ts";
 
 const MS_PER_MINUTE = 60_000;
@@ -11,24 +10,6 @@ const MS_PER_MINUTE = 60_000;
 /** What to do while an update is on trial. */
 export const TRIAL_ADVICE =
   "leave the gateway switched on, and it restores the previous version if this one fails";
-
-/** Returns the agent's health. An older agent that is still running after an update does not report one. */
-export function healthIn({ health, hindrances, notices = [], now }: StatusView): HealthView {
-  if (health !== undefined) return health;
-  const base = { part: "software", subject: null, since: now } as const;
-  const { what, next } = CODES.AGENT_OUTDATED;
-  const faults: readonly FaultView[] = [
-    ...hindrances.map(({ because, ...one }) => ({
-      ...base,
-      ...one,
-      severity: "error" as const,
-      says: because,
-    })),
-    { ...base, code: "AGENT_OUTDATED", severity: "warning", says: what, next },
-    ...notices.map((one) => ({ ...one, ...base, severity: "warning" as const })),
-  ];
-  return { verdict: hindrances.length > 0 ? "error" : "warning", faults };
-}
 
 /** Returns true if a fault ends without anybody's help, as its advice says. */
 export function needsNoAction({ next }: Pick<FaultView, "next">): boolean {

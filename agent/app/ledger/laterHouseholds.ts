@@ -10,7 +10,6 @@ import { type StreetHistory, withBlock, withRosterChange } from "../../core/ledg
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { height } from "../../core/units.ts";
 import { readBlocks } from "./reader/blocks.ts";
-import { nullForOlderAgent } from "./reader/failures.ts";
 import { rosterHistoryOf } from "./reader/history.ts";
 import { keptState } from "./reader/states.ts";
 import type { OpenLedger } from "./source.ts";
@@ -28,7 +27,7 @@ export async function withLaterHouseholds(
   after: LedgerState,
   until: number,
 ): Promise<StreetHistory> {
-  const fromHistory = await extendFromHistory(ledger, book, after, until).catch(nullForOlderAgent);
+  const fromHistory = await extendFromHistory(ledger, book, after, until);
   return fromHistory ?? extendFromBlocks(ledger, book, after.height, until);
 }
 

@@ -15,7 +15,6 @@ import { height } from "../../core/units.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import { blockView } from "./blockView.ts";
 import { readBlocks } from "./reader/blocks.ts";
-import { nullForOlderAgent } from "./reader/failures.ts";
 import { rosterHistoryOf } from "./reader/history.ts";
 import type { LedgerSource } from "./source.ts";
 
@@ -34,7 +33,7 @@ export async function* namedBlocks(
   currency: Currency = null,
 ): AsyncGenerator<NamedBlock, void> {
   const { genesis, roster } = context;
-  const later = await laterHouseholds(source, context, to).catch(nullForOlderAgent);
+  const later = await laterHouseholds(source, context, to);
   const nameOf = (id: MemberId) =>
     resolveAliases(genesis, (roster.byId.get(id) ?? later?.get(id))?.name ?? id);
   for await (const { stored, block } of readBlocks(source, from, to)) {

@@ -110,7 +110,7 @@ async function checkedPostings(
 
 /** A typed payment needs no stored accounts, but the treasurer may import the same one from the bank's statement. */
 async function warnUnlessTreasurer({ gateway, charter, terminal }: AdminSigning): Promise<void> {
-  // An agent of an earlier release does not know the treasurer.
+  // The warning is only advice, so a failure to ask must not prevent the payment.
   const { self, treasurer } = (await gateway?.agent.treasurer().catch(() => null)) ?? {};
   if (!treasurer || treasurer.gateway === self) return;
   const name =

@@ -124,7 +124,7 @@ function enrolmentLines({ body }: Enrolment): readonly string[] {
 /** Warns of a lower tolerance, and returns the lines that show the signer what only this member provides. */
 async function reviewDeparture(signing: AdminSigning, member: string): Promise<readonly string[]> {
   const { charter, context, gateway, flags } = signing;
-  // An agent of the first release serves no state, which must not prevent a revocation.
+  // A state that cannot be read must not prevent a revocation.
   const state = gateway && (await headState({ source: ledgerOf(gateway), context }).catch(() => null));
   const lower = toleranceWithout(charter.members, member, leavingMembers(state, gateway?.waiting ?? []));
   if (lower !== null && flags.json !== true) warnOfLowerTolerance(signing, lower);

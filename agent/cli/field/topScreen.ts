@@ -4,7 +4,7 @@
 
 import type { IntervalView } from "../../api/interval.ts";
 import type { StatusView } from "../../api/status.ts";
-import { clockText, faultText, healthIn, localTime } from "../../app/doctor/statusText.ts";
+import { clockText, faultText, localTime } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { verdictLine } from "../gateway/healthText.ts";
 import { meterLines, streetText } from "../gateway/status.ts";
@@ -32,7 +32,7 @@ export function topLines(status: StatusView, newest: IntervalView | null): reado
   return [
     `${name} in ${streetText(status)}, ${participation}   ${localTime(now)}, clock ${clockText(status)}`,
     verdictLine(status, false),
-    ...healthIn(status).faults.map(
+    ...status.health.faults.map(
       (one) => `${one.severity === "info" ? "-" : "!"} ${one.code}: ${faultText(one, now)}`,
     ),
     `height ${ledger.height}, round ${agreement.round}   ${dso}   outbox ${outboxReadings}`,

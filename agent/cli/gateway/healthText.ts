@@ -2,7 +2,7 @@
 
 import type { FaultView } from "../../api/health.ts";
 import type { StatusView } from "../../api/status.ts";
-import { faultText, healthIn, needsNoAction } from "../../app/doctor/statusText.ts";
+import { faultText, needsNoAction } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import { paint } from "../shared/terminal/terminal.ts";
@@ -18,7 +18,7 @@ const INDENT = "    ";
 
 /** Returns the line that states the verdict on a gateway. */
 export function verdictLine(status: StatusView, hasColour: boolean): string {
-  const { verdict, faults } = healthIn(status);
+  const { verdict, faults } = status.health;
   const isWaiting = faults.some((one) => one.severity !== "info" && needsNoAction(one));
   const count = (wanted: FaultView["severity"]) =>
     faults.filter((one) => one.severity === wanted && !needsNoAction(one)).length;

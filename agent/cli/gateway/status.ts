@@ -3,7 +3,7 @@
 import { Command } from "commander";
 import type { MandateView } from "../../api/governance.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
-import { clockText, healthIn, localTime, TRIAL_ADVICE, trialText } from "../../app/doctor/statusText.ts";
+import { clockText, localTime, TRIAL_ADVICE, trialText } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
@@ -79,9 +79,7 @@ export function statusText(
     ...uploadsLines(status.uploads).flat(),
     ...indented(counterLines(status)),
   ];
-  const faults = healthIn(status).faults.flatMap((one) =>
-    faultLines(one, status.now, { hasColour, columns }),
-  );
+  const faults = status.health.faults.flatMap((one) => faultLines(one, status.now, { hasColour, columns }));
   return [verdictLine(status, hasColour), ...faults, "", wrapped(details.join("\n"), columns), ""].join("\n");
 }
 

@@ -2,7 +2,6 @@
 
 import type { FaultView } from "../../api/health.ts";
 import type { StatusView } from "../../api/status.ts";
-import { healthIn } from "../../app/doctor/statusText.ts";
 import { NARROW_COLUMNS, wrapped } from "../shared/terminal/text.ts";
 import { faultLines, verdictLine } from "./healthText.ts";
 
@@ -25,7 +24,7 @@ export function statusSummary(
 ): string {
   const narrow = { hasColour: false, columns: Math.min(terminal.columns ?? Infinity, NARROW_COLUMNS) };
   const heightOf = (lines: readonly string[]) => wrapped(lines.join("\n"), narrow.columns).split("\n").length;
-  const { faults } = healthIn(status);
+  const { faults } = status.health;
   const verdict = verdictLine(status, terminal.hasColour);
   const few = faults.filter((one, at) => rankAmongSameCode(faults, at, one) < FAULTS_OF_A_CODE);
   const shown = fitting(few, FAULT_LINES, (one) => faultLines(one, status.now, narrow).length);

@@ -1,6 +1,5 @@
 /** Reads the street's currency, time zone and policies, which every report about money needs. */
 
-import { nullForOlderAgent } from "../../app/ledger/reader/failures.ts";
 import { headState } from "../../app/ledger/reader/states.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
 import { CODES } from "../../codes/codes.ts";
@@ -16,14 +15,14 @@ import { wrapped } from "../shared/terminal/text.ts";
 export type StreetTerms = {
   readonly currency: Currency;
   readonly timeZone: string | null;
-  /** Null if the newest state is damaged, or if the agent is of the first release and does not provide it. */
+  /** Null if the newest state is damaged. */
   readonly state: LedgerState | null;
 };
 
 /** Returns the street's terms. A damaged state only causes a warning, so that the blocks can still be inspected. */
 export async function streetTerms(ledger: OpenLedger, terminal: Terminal): Promise<StreetTerms> {
   const state = await headState(ledger).catch((error: unknown) => {
-    if (!isAgentError(error) || error.code !== "LEDGER_DAMAGED") return nullForOlderAgent(error);
+    if (!isAgentError(error) || error.code !== "LEDGER_DAMAGED") throw error;
     const warning = `the newest state cannot be verified (${error.detail.why}), so the street's currency and time zone are not used`;
     terminal.error(
       wrapped(`edso: warning: ${warning}\nnext: run \`edso ledger verify\`\n`, terminal.columns),

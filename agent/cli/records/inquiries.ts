@@ -5,7 +5,6 @@ import type { InquiryView } from "../../api/records.ts";
 import { failureOfAnswer } from "../../app/records/download.ts";
 import { inquiryListSignBytes, inquiryState } from "../../core/records/inquiry.ts";
 import { encodeQuestion, type RecordsAnswer, readRecordsAnswer } from "../../core/records/message.ts";
-import { RecordsError } from "../../core/records/recordsError.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withAgentOptions } from "../shared/options/gatewayFlags.ts";
 import { agentOf } from "../shared/options/gatewayOption.ts";
@@ -44,11 +43,6 @@ async function inquiriesOfStreet(
     return isBehind && connection.tryNextGateway() ? ask() : answer;
   };
   const answer = await ask().finally(() => connection.end());
-  if (answer.kind === "refused" && answer.code === "BAD_SHAPE")
-    throw new RecordsError("RECORDS_UNREACHABLE", {
-      why: "the gateway runs an older release, which lists no inquiries",
-      fix: "ask the GridAdmin to update the gateways and to upgrade the street to protocol version 5",
-    });
   if (answer.kind !== "inquiries") throw failureOfAnswer(answer);
   return answer.inquiries
     .map((one) => ({ ...one, state: inquiryState(one, answer.ledgerSeconds) }))

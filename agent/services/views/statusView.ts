@@ -51,7 +51,7 @@ export type StatusFacts = {
 /** Returns the fields that describe the gateway itself and its ledger. */
 export function statusView(
   facts: StatusFacts,
-): Omit<StatusView, "voters" | "settlement" | "sync" | "meters"> {
+): Omit<StatusView, "voters" | "settlement" | "sync" | "meters" | "health"> {
   const { self, state, progress, clock, transport } = facts;
   const context = contextOfNext(facts.context, state);
   const total = context.voters.voters.length;

@@ -4,6 +4,7 @@ import { moveProgress } from "../../app/accounts/moves/moveProgress.ts";
 import { planMoveOut } from "../../app/accounts/moves/planMoveOut.ts";
 import { readHouseholds } from "../../app/accounts/street/households.ts";
 import { isStreet, readStreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
+import { refusalCodeOf } from "../../app/admin/changeError.ts";
 import { chargeOfClosing, closingOf, gapsToClose } from "../../app/admin/closeGap.ts";
 import { HomeError } from "../../app/admin/homeError.ts";
 import { type HomeFacts, listHomes } from "../../app/admin/homes.ts";
@@ -11,7 +12,6 @@ import { queueAfter, readQueue } from "../../app/admin/readQueue.ts";
 import { freeSequenceOf, submitChanges } from "../../app/admin/submitChanges.ts";
 import { upgradeContent, upgradeState } from "../../app/admin/upgrade.ts";
 import { readInvitedNames } from "../../app/founding/invitations/invitedNames.ts";
-import { nullForOlderAgent } from "../../app/ledger/reader/failures.ts";
 import { headState } from "../../app/ledger/reader/states.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
@@ -140,7 +140,7 @@ async function readStreet(modules: PageModules) {
   const agent = admin.agent();
   const context = await site.street();
   const source = site.ledger;
-  const [status, joining] = await Promise.all([agent.status(), agent.joining().catch(nullForOlderAgent)]);
+  const [status, joining] = await Promise.all([agent.status(), agent.joining().catch(nullWithoutRoute)]);
   const queue = await readQueue(agent, dataDirectory);
   const state = await headState({ source, context });
   const { waiting, nextSequence: sequence } = queueAfter(state, queue.waiting);
@@ -180,4 +180,10 @@ function memberNamed({ next }: HomeFacts, name: string): RosterMember {
   const member = next.roster.members.find((one) => one.name === name);
   if (member === undefined) throw new HomeError("HOME_UNKNOWN");
   return member;
+}
+
+/** An agent has no route for the joining homes if it runs without the invitation service. */
+function nullWithoutRoute(error: unknown): null {
+  if (refusalCodeOf(error) === "API_NO_SUCH_ROUTE") return null;
+  throw error;
 }

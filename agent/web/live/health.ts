@@ -16,7 +16,6 @@ const MAX_CAUSES = 20;
  * faults of other homes are left to the administration area, because this household cannot fix them.
  */
 export function healthOf({ health, region, uploads }: StatusView): readonly FindingView[] {
-  if (health === undefined) return [finding("software", "unusual", ["AGENT_OUTDATED"])];
   const isUploading = region !== undefined || (uploads?.recipients.length ?? 0) > 0;
   const shown = healthPart.options.filter((part) => part !== "region" || isUploading);
   const parts = shown.map((part) =>

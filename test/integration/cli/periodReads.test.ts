@@ -10,7 +10,6 @@ import { adminTransactionsBetween } from "../../../agent/app/ledger/adminTransac
 import { withLaterHouseholds } from "../../../agent/app/ledger/laterHouseholds.ts";
 import { headAndBase, headState } from "../../../agent/app/ledger/reader/states.ts";
 import { type LedgerSource, sourceOfStore } from "../../../agent/app/ledger/source.ts";
-import { AgentError } from "../../../agent/core/errors.ts";
 import { keysOf, openStreetHistory } from "../../../agent/core/ledger/reports/streetHistory.ts";
 import { genesisState } from "../../../agent/core/ledger/state/context.ts";
 import { encodeState, readState } from "../../../agent/core/ledger/state/state.ts";
@@ -76,10 +75,15 @@ async function writtenLedger() {
   return written;
 }
 
-/** Imitates an agent of the first release, which has no routes for states and the membership history. */
+/** Makes a command read from the first block, because it finds no snapshot and cannot read the membership history. */
 function withoutHistory(reader: LedgerReader): LedgerReader {
-  const refused = () => Promise.reject(new AgentError("API_REFUSED"));
-  return { ...reader, history: { ...reader.history, stateAfter: refused, changeAbove: refused } };
+  const { history } = reader;
+  const stateAfter = async (at) => (at === BLOCKS.all ? history.stateAfter(at) : null);
+  const changeAbove = async (...asked) => {
+    const stored = await history.changeAbove(...asked);
+    return stored && { ...stored, entry: Uint8Array.of(0) };
+  };
+  return { ...reader, history: { ...history, stateAfter, changeAbove } };
 }
 
 /** Runs a command, and returns its result and the number of blocks that it requested. */

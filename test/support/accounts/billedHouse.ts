@@ -31,6 +31,7 @@ import { transactionView } from "../../../agent/services/views/governanceView.ts
 import { QUARTER_MS } from "../base/quarterMs.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { type CliOverrides, type CliRun, edso, NOW_MS } from "../commands/cliWorld.ts";
+import { queuelessChanges } from "../fakes/queuelessChanges.ts";
 import { REAL_DISK } from "../storage/realDisk.ts";
 
 /** In this zone the clocks go forward in the house's second night. */
@@ -128,13 +129,10 @@ export function agentOver(past: HistoryGateway): LocalApi {
     past.waiting.push(taken.value);
     return transactionView(taken.value, String);
   };
-  const noRoute = () => Promise.reject(new AgentError("API_REFUSED", { apiCode: "API_NO_SUCH_ROUTE" }));
   return {
     ...ledgerHistory(store),
     submit,
-    // Like an agent of release 0.2.0, this one has no queue of changes.
-    changes: noRoute,
-    submitChanges: noRoute,
+    ...queuelessChanges(submit),
     charter: async () => ({
       nextAdminSequence: lastSequence(past.state, GRID_ADMIN) + 1,
       waitingAdminTransactions: past.waiting

@@ -4,7 +4,7 @@ import type { Finding } from "../../../api/diagnostics.ts";
 import type { StatusView } from "../../../api/status.ts";
 import { isPublicHost } from "../../../core/membership/publicAddress.ts";
 import type { Machine } from "../../../ports/machine.ts";
-import { clockText, faultText, healthIn, localTime, regionText, votersText } from "../statusText.ts";
+import { clockText, faultText, localTime, regionText, votersText } from "../statusText.ts";
 import { findingsOf } from "./finding.ts";
 
 type Neighbour = NonNullable<StatusView["neighbours"]>[number];
@@ -31,7 +31,7 @@ const PEERS = findingsOf("peers");
 
 /** Converts the agent's faults into findings. */
 export function agentFindingsOf(status: StatusView): readonly Finding[] {
-  return healthIn(status).faults.map((fault) => ({
+  return status.health.faults.map((fault) => ({
     check: CHECK_OF.find(([codes]) => codes.test(fault.code))?.[1] ?? "agent",
     state: fault.severity === "error" ? "fail" : "warn",
     says: faultText(fault, status.now),
@@ -60,9 +60,7 @@ export function checkRegion(status: StatusView | null): readonly Finding[] {
 
 /** Counts the voters, and looks for the reason why each offline neighbour is offline. */
 export async function checkPeers(status: StatusView, machine: Machine): Promise<readonly Finding[]> {
-  const lost = healthIn(status).faults.flatMap(({ code, subject }) =>
-    code === "PEER_OFFLINE" ? subject : [],
-  );
+  const lost = status.health.faults.flatMap(({ code, subject }) => (code === "PEER_OFFLINE" ? subject : []));
   const offline = (status.neighbours ?? []).filter(({ name }) => lost.includes(name));
   const isSpread = status.routes?.spansNetworks === true;
   const probes = offline.slice(0, MAX_PROBED).map((one) => probeOfflineNeighbour(one, isSpread, machine));

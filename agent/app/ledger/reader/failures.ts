@@ -1,16 +1,9 @@
 /** The errors for a block, state or archive that cannot be read. */
 
-import { isAgentError } from "../../../core/errors.ts";
 import type { Height } from "../../../core/units.ts";
 import type { ArchiveRange } from "../../../ports/archiveStore.ts";
 import { AppError } from "../../failures/appError.ts";
 import type { BlockSource } from "../source.ts";
-
-/**
- * The error that an agent of the first release returns when it is asked for states or for the membership
- * history.
- */
-const OLDER_AGENT = "API_REFUSED";
 
 const PRUNED_ADVICE =
   "on a new SD card, wait until the agent has fetched the older blocks; after pruning, `edso statement` and `edso explain` still show this household's own lines, and for anything else ask a neighbour or use an earlier `edso ledger export`";
@@ -38,14 +31,6 @@ export function archiveError({ first, last }: ArchiveRange, reason: string): App
 export function damagedLedgerError(at: Height, reason: string, seen?: string): AppError {
   const why = `height ${at}: ${reason}${seen === undefined ? "" : ` (${seen})`}`;
   return new AppError("LEDGER_DAMAGED", { height: at, reason, why });
-}
-
-/**
- * Returns null if the error comes from an older agent that lacks the route. Any other error is thrown again.
- */
-export function nullForOlderAgent(error: unknown): null {
-  if (isAgentError(error) && error.code === OLDER_AGENT) return null;
-  throw error;
 }
 
 /** Returns the error to throw for a block that the source does not have. */

@@ -11,7 +11,7 @@ import { accept, type Verdict } from "../../../core/verdict.ts";
 import { AppError } from "../../failures/appError.ts";
 import type { LedgerExtent, OpenLedger, StateSource } from "../source.ts";
 import { heightReaching } from "./blocks.ts";
-import { damagedLedgerError, nullForOlderAgent } from "./failures.ts";
+import { damagedLedgerError } from "./failures.ts";
 
 /** A running agent can commit or prune between the request for its head and the request for a state. */
 const HEAD_TRIES = 5;
@@ -102,7 +102,7 @@ export async function snapshotAt(ledger: Ledger, at: Height): Promise<LedgerStat
 
 /** Returns the state after a block, or null if it is not kept or fails verification. The caller then reads blocks. */
 export async function keptState(ledger: Ledger, at: number): Promise<LedgerState | null> {
-  const proven = await verifyState(ledger, at).catch(nullForOlderAgent);
+  const proven = await verifyState(ledger, at);
   return proven?.kind === "accept" ? proven.value : null;
 }
 

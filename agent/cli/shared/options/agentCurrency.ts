@@ -4,8 +4,7 @@ import { isAgentError } from "../../../core/errors.ts";
 import type { Currency } from "../../../core/market/coins.ts";
 
 /**
- * Returns the street's currency. It is only a label, so the result is null if the agent does not answer, as an
- * agent of an older release does not.
+ * Returns the street's currency. It is only a label, so the result is null if the agent does not answer.
  */
 export function agentCurrency(agent: Pick<LocalApi, "tariff">): Promise<Currency> {
   return agent.tariff().then(

@@ -111,7 +111,6 @@ const KINDS = {
   update: { codes: "UPDATE_", screen: "updates" },
   systemUpdate: { codes: "UPDATE_SYSTEM_FAILED" },
   systemUpdateUndone: { codes: "UPDATE_SYSTEM_UNDONE", screen: "updates" },
-  restart: { codes: "AGENT_OUTDATED" },
   regionAway: { codes: "SENDER_UNREACHABLE SENDER_DNS" },
   region: { codes: "SENDER_" },
   regionSetting: { codes: "SENDER_FORBIDDEN SENDER_SETTING_UNUSED" },

@@ -110,7 +110,6 @@ export const enProblems: ProblemTexts = {
   update: { title: "The last update was not installed", means: "The attempt was refused, or it failed.", action: "Open Updates to see the reason and to try again." },
   systemUpdate: { title: "The operating system’s updates are failing", means: "The gateway has been unable to complete them for at least two days, so it may lack security fixes. It keeps trying.", action: "Check your internet connection. If it works, contact your installer." },
   systemUpdateUndone: { title: "An update of the operating system was undone", means: "The gateway did not work with it, and has restored its earlier software. It will try again by itself.", action: "Tell your installer. The details are under Updates." },
-  restart: { title: "An update is not complete", means: "A part of the software is still running in its old version, and does not report all faults.", action: "Unplug the gateway and plug it in again." },
   regionAway: { title: "The regional service cannot be reached", means: "Your readings are still settled. Your gateway sends the street’s totals later.", action: INTERNET },
   region: { title: "The region is not getting this gateway’s uploads", means: "Your readings are still settled.", action: ADMIN },
   regionSetting: { title: "This gateway’s own setting for a region is not used", means: "The street has connected to a region itself, or has forbidden uploads. That decision applies to every gateway.", action: "Nothing needs to be done. Your installer can remove the setting." },

@@ -1,14 +1,10 @@
-/** Runs of blocks over the local API. */
-import { createServer } from "node:http";
-import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { STORED_BLOCK } from "../../../../agent/api/blocks.ts";
 import { type Height, height } from "../../../../agent/core/units.ts";
 import { blockRun, RUN_BYTES, storedBlocks } from "../../../../agent/history/storedBlocks.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import { agentClient } from "../../../support/commands/agentClient.ts";
-import { FakeAgentView, hashAt } from "../../../support/fakes/fakeAgentView.ts";
+import { hashAt } from "../../../support/fakes/fakeAgentView.ts";
 import { fetchBare, withServer } from "../../../support/web/apiWorld.ts";
 
 const test = suite("runs of blocks");
@@ -56,27 +52,5 @@ test("a run is bounded in size, also where large blocks follow a small one, and 
   assert.equal(asked, [1, 6, 10]);
   assert.equal(await heightsOf(storedBlocks({ block, blocks }, range(10, 99))), [10, 11]);
 });
-
-test("an agent of an older release is asked for a run once, and then for single blocks", () =>
-  withTemporaryDirectory(async (directory) => {
-    const view = new FakeAgentView(2);
-    const asked = [] as string[];
-    const older = createServer(async ({ url = "" }, response) => {
-      asked.push(url.replace("/api/v1/", ""));
-      const at = /blocks\/(\d+)$/.exec(url)?.[1];
-      const stored = at === undefined ? null : await view.block(height(Number(at)));
-      const refusal = { code: at === undefined ? "API_NO_SUCH_ROUTE" : "API_NO_SUCH_BLOCK", message: "" };
-      response.statusCode = stored === null ? 404 : 200;
-      response.end(JSON.stringify(stored === null ? refusal : STORED_BLOCK.write(stored, undefined)));
-    });
-    const socketPath = join(directory, "agent.sock");
-    await new Promise<void>((resolve) => older.listen(socketPath, resolve));
-    try {
-      assert.equal(await heightsOf(storedBlocks(agentClient(socketPath), range(1, 5))), [1, 2]);
-      assert.equal(asked, ["blocks?from=1&to=5", "blocks/1", "blocks/2", "blocks/3"]);
-    } finally {
-      await new Promise((resolve) => older.close(resolve));
-    }
-  }));
 
 test.run();

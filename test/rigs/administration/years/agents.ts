@@ -25,6 +25,7 @@ import { ledgerHistory } from "../../../../agent/services/ledger/ledgerHistory.t
 import { dsoView, transactionView } from "../../../../agent/services/views/governanceView.ts";
 import { streetInfoOf } from "../../../../agent/services/views/streetInfoView.ts";
 import { tariffView } from "../../../../agent/services/views/tariffView.ts";
+import { queuelessChanges } from "../../../support/fakes/queuelessChanges.ts";
 import type { Ledger } from "./ledger.ts";
 
 export type Gateway = { readonly directory: string; readonly member: MemberId };
@@ -55,8 +56,7 @@ export class Agents {
     const agent: Partial<LocalApi> = {
       ...ledgerHistory(store, ledger.statements),
       block: store.block,
-      changes: noRoute,
-      submitChanges: noRoute,
+      ...queuelessChanges((bytes) => agent.submit(bytes)),
       votes: noRoute,
       blocks: (range) => blockRun(store, range),
       tariff: async () => tariffView(context, ledger.state),

@@ -76,18 +76,17 @@ function agentOf({ info = {}, changes = [], deployed = [], now = 1_000 } = {}) {
 const submit = (agent, count, signing = {}, replaces = undefined) =>
   submitChanges({ agent, context, admin, sequence: 10, ...signing }, Array(count).fill(payment(1)), replaces);
 
-test("a batch gets consecutive numbers and goes in one request, unless the agent is of an earlier release", async () => {
+test("a batch gets consecutive numbers and goes in one request", async () => {
   assert.equal(
     [freeSequenceOf(INFO), freeSequenceOf({ ...INFO, waitingAdminTransactions: ["", ""] })],
     [10, 12],
   );
-  for (const [count, replaces, parts, requests] of [
-    [1, undefined, {}, []],
-    [1, ["a"], {}, [["a"]]],
-    [2, undefined, {}, [[]]],
-    [2, undefined, { submitChanges: refusing("API_NO_SUCH_ROUTE") }, []],
+  for (const [count, replaces, requests] of [
+    [1, undefined, []],
+    [1, ["a"], [["a"]]],
+    [2, undefined, [[]]],
   ]) {
-    const agent = { ...agentOf(), ...parts };
+    const agent = agentOf();
     const views = await submit(agent, count, {}, replaces);
     assert.equal(
       views.map(({ id }) => id),

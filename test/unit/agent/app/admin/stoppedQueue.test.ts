@@ -67,12 +67,7 @@ test("a running agent gives the waiting transactions, and the GridAdmin's refusa
   const others = [{ signer: "home" }, { state: "applied" }, { isSeen: true }, { isSignedAgain: true }];
   const changes = async () => ({ changes: [open, ...others.map((other) => ({ ...open, ...other }))] });
   assert.equal(await readQueue({ charter, changes }, ""), { waiting: [signed.transaction], refused: [open] });
-  const older = { charter, changes: failing("API_REFUSED", { apiCode: "API_NO_SUCH_ROUTE" }) };
-  assert.equal(await readQueue(older, ""), { waiting: [signed.transaction], refused: [] });
-  for (const [code, apiCode] of [
-    ["API_REFUSED", "API_BUSY"],
-    ["API_TIMEOUT", "API_NO_SUCH_ROUTE"],
-  ])
+  for (const [code, apiCode] of [["API_REFUSED", "API_BUSY"], ["API_TIMEOUT"]])
     await failsWith(() => readQueue({ charter, changes: failing(code, { apiCode }) }, ""), code);
 });
 

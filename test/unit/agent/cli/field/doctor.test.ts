@@ -89,9 +89,7 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   "warn ledger RULES_OUTDATED": { status: { health: healthWith(["info", "RULES_OUTDATED"]) } },
   "fail clock CLOCK_NOT_SET": { status: { health: healthWith(["error", "CLOCK_NOT_SET"]) } },
-  "fail agent AMNESIA, warn agent AGENT_OUTDATED": {
-    status: { health: undefined, hindrances: [{ code: "AMNESIA", because: "lost", since, next: "wait" }] },
-  },
+  "fail agent AMNESIA": { status: { health: healthWith(["error", "AMNESIA"]) } },
   "warn peers PEER_OFFLINE, warn peers PEER_NOT_LINKED": away("answers"),
   "warn peers PEER_OFFLINE, warn peers PEER_REFUSES": away("refuses"),
   "warn peers PEER_OFFLINE, warn peers PEER_SILENT": away("silent"),

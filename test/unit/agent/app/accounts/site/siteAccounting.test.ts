@@ -13,6 +13,7 @@ import { MAX_STEPS } from "../../../../../../agent/core/site/accountSteps.ts";
 import { FLAT_1, FLAT_2, posting, tenancy } from "../../../../../support/accounts/inventedSite.ts";
 import { BEGIN, INTERVAL_MS, withSiteLedger } from "../../../../../support/accounts/inventedSiteLedger.ts";
 import { failsWith } from "../../../../../support/base/failure.ts";
+import { queuelessChanges } from "../../../../../support/fakes/queuelessChanges.ts";
 
 const NOW_MS = (BEGIN + 6) * INTERVAL_MS;
 const FIRST_DAY = { from: BEGIN, to: BEGIN + 4 };
@@ -215,8 +216,7 @@ test("a cashier may record only payments, and a reversal is stored with its text
 
 test("steps are signed in as many transactions as they need, unless another change took their number", () =>
   withRentedFlat(async ({ open, agent, waiting }) => {
-    agent.submitChanges = () =>
-      Promise.reject(new AgentError("API_REFUSED", { apiCode: "API_NO_SUCH_ROUTE" }));
+    Object.assign(agent, queuelessChanges(agent.submit));
     const payments = (count) =>
       Array.from({ length: count }, (_, at) => posting("payment", "cash", "0001", at + 1, BEGIN));
     for (const count of [MAX_STEPS, MAX_STEPS + 1])
