@@ -39,19 +39,7 @@ export async function askNeighbour(
   name: string,
   body: Uint8Array,
 ): Promise<Answer> {
-  const answer = await askIfSupported(address, name, body);
-  if (answer === null) throw malformed(address, "it responded with HTTP status 404");
-  return answer;
-}
-
-/** Like {@link askNeighbour}, but returns null if the neighbour's release does not know the request. */
-export async function askIfSupported(
-  address: NeighbourAddress,
-  name: string,
-  body: Uint8Array,
-): Promise<Answer | null> {
   const { status, answer } = await post(address, `${STREET_PATH}${name}`, body);
-  if (status === 404) return null;
   if (status === 200) return { kind: "answered", body: answer };
   const decoded = status === REFUSED_STATUS ? readRefusal(answer) : null;
   if (decoded === null) throw malformed(address, `it responded with HTTP status ${status}`);

@@ -191,7 +191,7 @@ async function admit(
   const isMember = street.roster.byId.has(enrolledMember(home.enrolment.body));
   const isAsked = !isMember && isConsentNeeded(needsConsent, street.genesis.contracts);
   const offer = isAsked ? (await options.agent().charter()).records : undefined;
-  if (offer !== undefined) await requireConsentToAdmit(options, street.genesis, home, offer);
+  if (offer !== undefined) await requireConsentToAdmit(options, home, offer);
   if (!isMember) await submitAdmission(options, street, admin, home.enrolment);
   await keepHome(gateway.dataDirectory, home);
   logger.info("founding.home-admitted", { name: home.enrolment.body.name });

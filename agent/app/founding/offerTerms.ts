@@ -5,9 +5,7 @@
  */
 
 import { CODES } from "../../codes/codes.ts";
-import type { GenesisBody } from "../../core/membership/genesis.ts";
 import type { RecordOffer } from "../../core/membership/recordOffer.ts";
-import { isFoundedWithOffers } from "../../core/membership/recordOffer.ts";
 import { FoundingError } from "./foundingError.ts";
 import type { Home } from "./foundingFiles.ts";
 import type { FoundingOptions } from "./foundingOptions.ts";
@@ -15,8 +13,8 @@ import { tryEachAddress } from "./neighbours.ts";
 import { sendTerms } from "./proveCode.ts";
 
 /**
- * Sends the terms to each home, and returns once all have accepted them. A home that is offline, or whose release
- * cannot show terms, has not accepted them.
+ * Sends the terms to each home, and returns once all have accepted them. A home that is offline has not
+ * accepted them.
  *
  * @throws FoundingError `FOUNDING_TERMS_OPEN`
  */
@@ -37,23 +35,15 @@ export async function requireConsent(
 
 /**
  * Sends the terms to a home that joins a running street, at the address at which it has just proved its setup code.
- * A home with an older release cannot show them, so it can join only a street founded before protocol version 5.
  *
  * @throws FoundingError `FOUNDING_TERMS_OPEN`, and the codes of {@link sendTerms}
  */
 export async function requireConsentToAdmit(
-  { gateway, logger }: FoundingOptions,
-  { contracts }: GenesisBody,
+  { gateway }: FoundingOptions,
   home: Home,
   offer: RecordOffer,
 ): Promise<void> {
-  const { name } = home.enrolment.body;
-  const isAccepted = await sendTerms(home, offer, gateway);
-  if (isAccepted === true) return;
-  if (isAccepted === false) throw termsOpen(name);
-  if (!isFoundedWithOffers(contracts)) return logger.warn("founding.terms-not-shown", { name });
-  const why = `${name} runs an older release, which cannot show the terms for load profiles`;
-  throw new FoundingError("FOUNDING_TERMS_OPEN", why, "update that gateway first", undefined, name);
+  if (!(await sendTerms(home, offer, gateway))) throw termsOpen(home.enrolment.body.name);
 }
 
 function termsOpen(names: string): FoundingError {

@@ -31,7 +31,7 @@ import { cborRecordOffer, type RecordOffer } from "../../core/membership/recordO
 import type { ShortCode } from "../../core/membership/shortCode.ts";
 import type { Verify } from "../../core/signature.ts";
 import type { SeenGateway } from "../../ports/neighbourhood.ts";
-import { askIfSupported, askNeighbour, malformed, type NeighbourAddress } from "./askNeighbour.ts";
+import { askNeighbour, malformed, type NeighbourAddress } from "./askNeighbour.ts";
 import { FoundingError } from "./foundingError.ts";
 import type { Home } from "./foundingFiles.ts";
 import type { OwnGateway } from "./ownGateway.ts";
@@ -107,19 +107,13 @@ export async function sendGenesis(home: Home, genesis: Uint8Array, gateway: OwnG
 
 /**
  * Shows a home the street's terms for records, and returns true if its household has accepted them.
- * Returns null if its release cannot show terms.
  *
  * @throws FoundingError the same codes as {@link renewHome}
  */
-export async function sendTerms(
-  home: Home,
-  offer: RecordOffer,
-  gateway: OwnGateway,
-): Promise<boolean | null> {
+export async function sendTerms(home: Home, offer: RecordOffer, gateway: OwnGateway): Promise<boolean> {
   const id = gateway.drawBytes(ID_BYTES);
   const note = writeNote("terms", home.key, id, encode(cborRecordOffer(offer)));
-  const answered = await askIfSupported(home, "terms", note);
-  if (answered === null) return null;
+  const answered = await askNeighbour(home, "terms", note);
   if (answered.kind === "refused")
     throw refused(home.enrolment.body.name, answered.refusal, answered.seconds);
   const seen = validateResponse(home, answered.body, { kind: "terms seen", key: home.key, id });

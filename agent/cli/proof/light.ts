@@ -35,7 +35,6 @@ type Ask = (route: string, field: string) => Promise<Uint8Array | null>;
 const ANSWER_LIMIT_MS = 30_000;
 /** Allows for Base64 encoding and the JSON around it. */
 const MAX_ANSWER_BYTES = 2 * Math.max(MAX_RUN_BYTES, MAX_POINTER_RUN_BYTES);
-const UNKNOWN_ROUTE = [401, 403, 404];
 const MAX_KEY_BYTES = 1_024;
 /** The web UI serves at most 60 requests per second. */
 const BETWEEN_REQUESTS_MS = 17;
@@ -180,8 +179,6 @@ function requester(url: string, headers: Record<string, string>, interrupted: Ab
       const answer = await fetch(new URL(`/api/v1/${route}`, url), { headers, signal, redirect: "error" });
       const body = JSON.parse(await boundedText(answer));
       if (body.code === "API_NO_SUCH_CHANGE") return null;
-      // An older release does not know this route, and does not let a light node's key open it.
-      if (route.startsWith("pointers/") && UNKNOWN_ROUTE.includes(answer.status)) return null;
       if (typeof body[field] !== "string")
         throw new Error(`HTTP ${answer.status} ${String(body.code).slice(0, 64)}`);
       return Uint8Array.from(Buffer.from(body[field], "base64"));

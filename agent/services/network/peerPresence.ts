@@ -39,8 +39,6 @@ const WITNESSES = 3;
 const WITNESS_MS = 2_000;
 /** New links are announced after this long without a change, because a whole street may be starting. */
 const STABLE_MS = 3_000;
-/** Older releases do not announce changes, so they are asked again after this time, which then doubles. */
-const ASK_AGAIN_MS = 15_000;
 const NEVER = Number.NEGATIVE_INFINITY;
 
 type Tracked = {
@@ -107,8 +105,7 @@ export class PeerPresence {
     const isDue = (neighbour: Tracked) => {
       const { told, listed } = neighbour;
       if (told === null) return false;
-      const pauseMs = told.atMs < doubtedAtMs ? 0 : Math.max(ASK_AGAIN_MS, told.atMs - doubtedAtMs);
-      if (witnesses.includes(neighbour) && nowMs - told.atMs >= pauseMs) return true;
+      if (witnesses.includes(neighbour) && told.atMs < doubtedAtMs) return true;
       // A neighbour that has its own link with a gateway needs no news about it.
       return all.some((one) => {
         const isNews = told.members.has(one.member.id) ? !isListed(one) : isListed(one) && isStable;

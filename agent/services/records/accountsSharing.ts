@@ -71,12 +71,12 @@ export function startSharing({ bills, ...modules }: Modules): AccountsSharing {
 async function survey(modules: RequestModules, { gateway, revisions: [newest] }: Treasurer): Promise<Survey> {
   const asked = [modules.self, ...presentGateways(modules)];
   const statuses = await Promise.all(asked.map((id) => askStatus(modules, id)));
-  const protectedOnes = asked.filter((_, at) => statuses[at] !== null && statuses[at] !== "older-release");
+  const protectedOnes = asked.filter((_, at) => statuses[at] !== null);
   const unprotected = gatewaysOf(modules.ledger.next.roster)
     .map(({ id }) => id)
     .filter((id) => !protectedOnes.includes(id) && !isStopped(modules.ledger.state, id));
   const status = statuses[asked.indexOf(gateway)];
-  if (status === "older-release" || !status?.digest) return { changes: "unknown", unprotected };
+  if (!status?.digest) return { changes: "unknown", unprotected };
   return { changes: status.digest === newest.digest ? "recorded" : "waiting", unprotected };
 }
 

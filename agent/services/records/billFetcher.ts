@@ -101,7 +101,7 @@ export class BillFetcher {
     const { ledger, bills } = this.#modules;
     if (confirms(ledger, treasurer, await bills.confirmation("received"))) return true;
     const status = await askStatus(this.#modules, treasurer);
-    const signature = status === "older-release" ? null : status?.confirmation;
+    const signature = status?.confirmation;
     if (!signature || !confirms(ledger, treasurer, signature)) return status !== null;
     await bills.received.write(RECEIVED_CONFIRMATION_FILE, signature);
     await this.#modules.onConfirmed();

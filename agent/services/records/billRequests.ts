@@ -18,9 +18,6 @@ import type { BillServer } from "./billServer.ts";
 import { askGateway, type PeerModules } from "./peerRequests.ts";
 import type { RecordsContext } from "./recordsContext.ts";
 
-/** Release 0.3.0 takes the request for a status as one for a bill, and refuses it with one of these. */
-const OF_OLDER_RELEASE = ["TREASURER_OTHER", "TREASURER_OUTDATED", "BILL_FILE_LOST"];
-
 export type RequestModules = PeerModules &
   Pick<RecordsContext, "signer" | "drawNonce" | "refusals"> & { readonly server: Pick<BillServer, "answer"> };
 
@@ -47,11 +44,7 @@ export async function askForBills(
 }
 
 /** Returns null if the gateway gives no usable response. */
-export async function askStatus(
-  modules: RequestModules,
-  gateway: MemberId,
-): Promise<TreasurerStatus | "older-release" | null> {
+export async function askStatus(modules: RequestModules, gateway: MemberId): Promise<TreasurerStatus | null> {
   const content = await askForBills(modules, gateway, { bill: STATUS_REQUEST, stored: [] });
-  if (typeof content !== "string") return readForm(TREASURER_STATUS, content);
-  return OF_OLDER_RELEASE.includes(content) ? "older-release" : null;
+  return typeof content === "string" ? null : readForm(TREASURER_STATUS, content);
 }

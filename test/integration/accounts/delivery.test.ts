@@ -477,7 +477,7 @@ test("a confirmation reaches bills that have arrived, and names the homes that w
     await treasurer.bill(30);
     await deliver(street);
     assert.is((await viewAt(buyer))?.transfer, null);
-    // A gateway without a data directory refuses the request for its status, as release 0.3.0 does.
+    // A gateway without a data directory refuses the request for its status.
     const { out } = await treasurer.ok(`${TAKE_OVER} as grid-admin`);
     assert.match(out, /dep1, is confirmed.*Payee: Test Street.*IBAN: DE89.*on dep2, dep3, dep5, dep6\./s);
     await deliver(street);

@@ -39,16 +39,14 @@ const upTo = (disk: StoreDisk, last: number) => ({
   changes: (disk.changes ?? []).filter((change) => change.height <= last),
 });
 type Follower = Pick<ProvingDesk, "file" | "genesisFile">;
-/** A gateway's release: this one, an older one without pointers, or one that alters a record's hash. */
-type Release = "current" | "older" | "altering";
+/** A gateway's release: this one, or one that alters a record's hash. */
+type Release = "current" | "altering";
 const lightOf = ({ file }: Follower) => `${file}.light`;
 
 /** Follows a gateway with this ledger, and returns the height reached or the error code. */
 async function follow(desk: Follower, disk: StoreDisk | null, release: Release = "current") {
   const server = createServer(async ({ url = "" }, answer) =>
-    release === "older" && url.includes("pointers")
-      ? answer.writeHead(401).end(JSON.stringify({ code: "PAGE_NOT_SIGNED_IN" }))
-      : answer.end(JSON.stringify(disk && (await answerOf(disk, url, release)))),
+    answer.end(JSON.stringify(disk && (await answerOf(disk, url, release)))),
   );
   await once(server.listen(0, "127.0.0.1"), "listening");
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -138,13 +136,10 @@ test("stops at a recovery, and follows it with the new genesis", () =>
     assert.is(await follow(await provingDesk(directory, next, {}), disk), disk.blocks.length);
   }));
 
-test("follows an older gateway without pointers, fetches them later, and accepts none that its headers do not prove", () =>
+test("fetches the pointers that its directory lacks, and accepts none that its headers do not prove", () =>
   atDeskOf(street, async (desk) => {
-    assert.equal([await follow(desk, street.disk, "older"), await found(desk)], [12, []]);
-    assert.not.ok(
-      existsSync(join(lightOf(desk), "pointers")),
-      "the directory is as an older release writes it",
-    );
+    await follow(desk, street.disk);
+    await rm(join(lightOf(desk), "pointers"), { recursive: true });
     assert.equal([await follow(desk, street.disk, "altering"), await found(desk)], ["LIGHT_REFUSED", []]);
     assert.equal([await follow(desk, street.disk), await found(desk)], [12, [`${cidOf(RECORD_DIGEST)}`]]);
     assert.equal(

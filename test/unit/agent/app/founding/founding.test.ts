@@ -489,14 +489,6 @@ test("a consent covers no wider terms and no other Regulator, and a later home i
     await keepRecordConsent(late.directory, { inquiryDays: 30, regulatorKey: null });
     await late.running.founding.forget();
     assert.equal([(await admit()).hasGenesis, submitted.length], [true, 1]);
-    const older = await add("haus4");
-    const { handle } = older.running;
-    const withoutTerms: typeof handle = async (request, remote) =>
-      request.url.endsWith("/terms") ? new Response(null, { status: 404 }) : handle(request, remote);
-    Object.assign(older.running, { handle: withoutTerms });
-    const admitOlder = async () =>
-      founding.admit("haus4", await older.code(), new Uint8Array(1), "", "in-new-streets");
-    await failsWith(admitOlder, "FOUNDING_TERMS_OPEN");
     assert.equal(
       ([true, "in-new-streets"] as const).map((need) => isConsentNeeded(need, contractsOf(4))),
       [true, false],

@@ -65,7 +65,6 @@ const unread = (verdict: LineVerdict, hasWorked = false): Case => ({
     testLine: async () => ({ verdict, tries: [], unasked: [], hasEcho: false }),
   },
 });
-const since = "2026-01-01T00:00:00.000Z";
 
 const CASES: Readonly<Record<string, Case>> = {
   "": {},
