@@ -29,8 +29,8 @@ const MAX_CONTACT = 120;
 
 /** A passphrase, encrypted for the state's `wordKey`, because others on the network can read plain HTTP. */
 const passphrase = z.base64().max(MAX_PASSPHRASE);
-/** A short code, which may be encrypted too. */
-const code = z.string().max(MAX_CODE).or(passphrase.length(SEALED_CHARACTERS));
+/** A short code, encrypted in the same way. */
+const code = passphrase.length(SEALED_CHARACTERS);
 const memberName = z.string().regex(MEMBER_NAME);
 const displayName = z.string().refine(isDisplayName);
 
@@ -160,8 +160,8 @@ export const admitRequest = z.strictObject({
   sealedKey: z.base64().max(MAX_SEALED_KEY),
 });
 
-/** The file that the user has saved. A page of an earlier release sends none, and the gateway then keeps the key. */
-export const savedKeyRequest = admitRequest.pick({ sealedKey: true }).partial();
+/** The file that the user has saved. */
+export const savedKeyRequest = admitRequest.pick({ sealedKey: true });
 
 /** A request to sign the prices of a preview. `start` and `hash` are those of the preview. */
 export const signPricesRequest = admitRequest.pick({ passphrase: true, sealedKey: true }).extend({

@@ -77,12 +77,12 @@ function serveFounding(serve: Serve, { installer, secrets }: PageParts): void {
     return installer.decide(terms, displayName);
   });
   serve("street/confirm", confirmRequest, async ({ name }, context) =>
-    installer.confirm(name, await secrets.code(context)),
+    installer.confirm(name, await secrets.field(context, "code")),
   );
   serve("street/begin", createStreetRequest, async (asked, context) =>
     installer.begin(await secrets.field(context, "passphrase"), asked),
   );
-  serve("street/key/saved", savedKeyRequest, ({ sealedKey = "" }) =>
+  serve("street/key/saved", savedKeyRequest, ({ sealedKey }) =>
     installer.forgetSealedKey(bytesOf(sealedKey)),
   );
 }
@@ -102,7 +102,7 @@ function serveJoining(serve: Serve, parts: PageParts): void {
     installer.join(await secrets.field(context, "code"), addresses, isAutomatic),
   );
   serve("street/admit", admitRequest, async ({ name, sealedKey }, context) => {
-    const code = await secrets.code(context);
+    const code = await secrets.field(context, "code");
     const passphrase = await secrets.field(context, "passphrase");
     await installer.admit(name, code, bytesOf(sealedKey), passphrase);
     await auditOf(context, parts)({ action: "admitted", subject: name });
@@ -112,7 +112,7 @@ function serveJoining(serve: Serve, parts: PageParts): void {
 function sessionRoute(parts: PageParts): (context: Context) => Promise<Response> {
   const lockout = new Lockout(() => performance.now());
   return withValidBody(sessionRequest, async (context) => {
-    const typed = await parts.secrets.code(context);
+    const typed = await parts.secrets.field(context, "code");
     const refusal = await parts.owner.change(async () =>
       signInByCode(context, parts, { role: "setup", typed, code: await parts.modules.claimCode(), lockout }),
     );

@@ -26,7 +26,8 @@ export function unannouncedBreaks(
   const gone = changes.flatMap(codeSpans).filter((name) => !offered.some((one) => hasName(one, name)));
 
   const isAnnounced = (phrase: string) =>
-    gone.some((name) => hasName(phrase, name)) || changes.some((change) => namesWithOwner(change, phrase));
+    gone.some((name) => hasName(phrase, name)) ||
+    changes.some((change) => namesWithOwner(change, phrase, today[phrase]));
   const changed = Object.entries(before).filter(([phrase, was]) => today[phrase] !== was);
   return broken(Object.fromEntries(changed.filter(([phrase]) => !isAnnounced(phrase))), today, looked);
 }
@@ -40,11 +41,11 @@ function announcedChanges(changelog: string): readonly string[] {
 }
 
 /** A name that is still in use elsewhere, such as the field `height`, must be announced together with its owner. */
-function namesWithOwner(change: string, phrase: string): boolean {
+function namesWithOwner(change: string, phrase: string, value = ""): boolean {
   const [, subject = phrase, owner = ""] = OWNED.exec(phrase.replace(SERVER, "")) ?? [];
 
-  // The first word says only what kind of phrase it is.
-  const named = subject.slice(subject.indexOf(" "));
+  // The first word says only what kind of phrase it is. A key that is newly required is in the value.
+  const named = `${subject.slice(subject.indexOf(" "))} ${subject.startsWith("required ") ? value : ""}`;
   return hasName(change, owner) && codeSpans(change).some((name) => hasName(named, name));
 }
 

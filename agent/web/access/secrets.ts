@@ -9,7 +9,7 @@ import type { Context } from "hono";
 import { passphraseFor } from "../../api/boundPassphrase.ts";
 import { toHex } from "../../core/bytes.ts";
 import { hashOf } from "../../core/hash.ts";
-import { requestSubject, SEALED_CHARACTERS } from "../../core/membership/requestSubject.ts";
+import { requestSubject } from "../../core/membership/requestSubject.ts";
 import {
   decryptPassphrase,
   PASSPHRASE_SECRET_BYTES,
@@ -51,19 +51,15 @@ export class Secrets {
   }
 
   /**
-   * Decrypts a field of a validated request. A secret that is bound to another request keeps its prefix, and is
-   * therefore wrong. One that is bound to none is accepted, because clients of earlier releases send such secrets.
+   * Decrypts a field of a validated request.
+   *
+   * @throws PageError `PAGE_BAD_REQUEST` if the secret is not bound to this request, and the codes of {@link open}
    */
   async field(context: Context, name: string): Promise<string> {
     const body = await context.req.json();
-    const text = this.open(body[name]);
-    return passphraseFor(requestSubject(context.req.path, name, body), text) ?? text;
-  }
-
-  /** Returns the field `code`, which clients of earlier releases do not encrypt. */
-  async code(context: Context): Promise<string> {
-    const { code } = await context.req.json();
-    return code.length === SEALED_CHARACTERS ? this.field(context, "code") : code;
+    const text = passphraseFor(requestSubject(context.req.path, name, body), this.open(body[name]));
+    if (text === null) throw new PageError("PAGE_BAD_REQUEST");
+    return text;
   }
 }
 

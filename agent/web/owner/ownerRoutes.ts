@@ -39,7 +39,7 @@ export function ownerRoutes(parts: PageParts): Hono {
   app.post(
     "/claim",
     withValidBody(claimRequest, async (context, asked) => {
-      const code = await secrets.code(context);
+      const code = await secrets.field(context, "code");
       const password = await secrets.field(context, "password");
       const recoveryCode = asked.recoveryCode ? await secrets.field(context, "recoveryCode") : null;
       const claim = { code, password, recoveryCode, isOpen: asked.isOpen };

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { DAY_MS } from "../../../agent/core/units.ts";
 import { laterDate } from "../../../agent/input/calendar.ts";
-import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
+import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
 import { freePorts } from "../../support/base/freePorts.ts";
 import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
 import { streetAt } from "../../support/storage/streetAt.ts";
@@ -117,11 +117,12 @@ async function download(
     await page.logged("page.listening");
     const { wordKey } = JSON.parse(await send("owner"));
     const startMs = cpuMsOf(page.pid);
-    const password = sealPassphrase(PASSWORD, wordKey);
+    const sendSecrets = (route: string, secrets: Record<string, string>, plain = {}) =>
+      send(route, sealRequest(`/page/v1/${route}`, plain, secrets, wordKey));
     if (asked.kind === "zip") {
       const [code] = (await timedNode(program, "owner", "code", "--data", data)).output.split(/\s/);
-      await send("owner/claim", { code, password, isOpen: false });
-    } else await send("owner/sign-in", { password });
+      await sendSecrets("owner/claim", { code, password: PASSWORD }, { isOpen: false });
+    } else await sendSecrets("owner/sign-in", { password: PASSWORD });
     // The accounts are on the screen before the manager downloads anything.
     for (let tries = 0; !/"waiting":0\b/.test(JSON.stringify(await job("state", {}))); await sleep(1_000))
       if (++tries > MAX_LOOKS) throw new Error("the bills have reached no block");

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { SUMMARIES_DIRECTORY } from "../../../agent/config/stored/siteFiles.ts";
 import { readTenants } from "../../../agent/config/stored/tenantsFile.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
-import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import { freePorts } from "../../support/base/freePorts.ts";
 import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
 import { Browser, PASSWORD } from "../../support/web/accessWorld.ts";
@@ -102,7 +101,7 @@ function withRunningSite<Result>(
     const code = (await timedNode(program, "owner", "code", "--data", data)).output.trim();
     const site = { program, data, agent };
     await withPage(site, (_, url) =>
-      sendPassword(new Browser(), url, "owner/claim", PASSWORD, { code, isOpen: false }),
+      sendSecrets(new Browser(), url, "owner/claim", { code, password: PASSWORD }, { isOpen: false }),
     );
     return use(site);
   });
@@ -123,8 +122,9 @@ function withVisitor<Result>(
   return withPage(site, async (page, url) => {
     const browser = new Browser();
     const code = (await readTenants(site.data))[accountNumbered(1)]?.code ?? "";
-    if (role === "tenant") await sendPassword(browser, url, "site/sign-in", code, { account: "1" });
-    else await sendPassword(browser, url, "owner/sign-in", PASSWORD, {});
+    if (role === "tenant")
+      await sendSecrets(browser, url, "site/sign-in", { password: code }, { account: "1" });
+    else await sendSecrets(browser, url, "owner/sign-in", { password: PASSWORD });
     return use(async (query = "") => {
       const pageMs = cpuMsOf(page.pid);
       const agentMs = cpuMsOf(site.agent.pid);
@@ -154,14 +154,15 @@ async function withPage<Result>(
   }
 }
 
-/** Encrypts the password in the form that every release accepts. */
-async function sendPassword(browser: Browser, url: string, route: string, password: string, rest: object) {
-  const { wordKey } = (await browser.ask(url, "owner")).body;
-  const { status, body } = await browser.ask(url, route, {
-    ...rest,
-    password: sealPassphrase(password, wordKey),
-  });
-  if (status !== 200) throw new Error(`${route} has failed: ${JSON.stringify(body)}`);
+async function sendSecrets(
+  browser: Browser,
+  url: string,
+  route: string,
+  secrets: Record<string, string>,
+  plain = {},
+) {
+  const refusal = await browser.send(url, route, secrets, plain);
+  if (refusal !== null) throw new Error(`${route} has failed with ${refusal}`);
 }
 
 async function repeated<Result>(count: number, act: () => Promise<Result>): Promise<Result[]> {

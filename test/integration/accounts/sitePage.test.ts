@@ -14,7 +14,7 @@ import { AgentError } from "../../../agent/core/errors.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
 import { meteringPointIdOf } from "../../../agent/core/membership/meteringPoints.ts";
 import { meterOf } from "../../../agent/demo/site/scenario.ts";
-import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
+import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
 import { checkIntervalRow } from "../../../agent/ui/site/checkIntervalRow.ts";
 import { rowVerdict } from "../../../agent/ui/site/rowVerdict.ts";
 import type { HouseholdModules } from "../../../agent/web/householdModules.ts";
@@ -132,8 +132,12 @@ test("a tenant code opens one account from its first interval to its last, and e
   withSitePage(async ({ ask }, { ok, directory }, codeOf) => {
     const { wordKey } = (await ask("/page/v1/owner")).body;
     const signIn = async (account: number, code = codeOf(account)) =>
-      (await ask(`${API}/sign-in`, { account: `${account}`, password: sealPassphrase(code, wordKey) }))
-        .status;
+      (
+        await ask(
+          `${API}/sign-in`,
+          sealRequest(`${API}/sign-in`, { account: `${account}` }, { password: code }, wordKey),
+        )
+      ).status;
     const get = async (path: string) => (await ask(`${API}/accounts${path}`)).body;
     const dayOf = async (account: number): Promise<DayView["quarters"]> =>
       (await get(`/${account}/day?date=2025-03-29`)).quarters;

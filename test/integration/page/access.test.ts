@@ -186,14 +186,14 @@ test("a secret is valid once, and only for the request for which it was encrypte
     const own = {
       recoveryCode: sealPassphrase(newRecoveryCode(), (await owner.ask(url, "owner")).body.wordKey),
     };
-    assert.is(await codeOf("owner/recovery-code", { ...held, ...own }), "PAGE_PASSWORD_WRONG");
+    assert.is(await codeOf("owner/recovery-code", { ...held, ...own }), "PAGE_BAD_REQUEST");
     const next = { recoveryCode: newRecoveryCode(), password: `new ${PASSWORD}` };
     const change = await owner.sealed(url, "owner/password", { ...next, current: PASSWORD });
     const chosen = sealPassphrase(
       "the listener's own password",
       (await owner.ask(url, "owner")).body.wordKey,
     );
-    assert.is(await codeOf("owner/password", { ...change, password: chosen }), "PAGE_PASSWORD_WRONG");
+    assert.is(await codeOf("owner/password", { ...change, password: chosen }), "PAGE_BAD_REQUEST");
     const tenants = await storeTenants(directory, new Map([[ACCOUNT, {}]]));
     const tenant = await owner.sealed(
       url,
@@ -201,7 +201,12 @@ test("a secret is valid once, and only for the request for which it was encrypte
       { password: tenants[ACCOUNT]!.code },
       { account: "0001" },
     );
-    assert.is(await codeOf("site/sign-in", { ...tenant, account: "1" }), "PAGE_CODE_WRONG");
+    assert.is(await codeOf("site/sign-in", { ...tenant, account: "1" }), "PAGE_BAD_REQUEST");
+
+    // Even the right secret is refused if it is bound to no request, or is not encrypted.
+    const unbound = sealPassphrase(PASSWORD, (await owner.ask(url, "owner")).body.wordKey);
+    assert.is(await codeOf("owner/sign-in", { password: unbound }), "PAGE_BAD_REQUEST");
+    assert.is(await codeOf("session", { code: await setupCodeIn(directory) }), "PAGE_BAD_REQUEST");
   }));
 
 test("a full list of used secrets is replaced together with the key", () => {

@@ -89,8 +89,8 @@ test("the code on a sheet opens later backups, and only the present password fet
       const request = await browser.sealed(url, "recovery/code", { password }, { phoneKey });
       const otherKey = (await browser.ask(url, "owner")).body.wordKey;
       const altered = await browser.ask(url, "recovery/code", { ...request, phoneKey: otherKey });
-      assert.is(altered.body.code, "PAGE_PASSWORD_WRONG", "the password is bound to the browser's key");
-      for (let count = 0; count < 4; count += 1) assert.is((await ask(PASSWORD)).sealedCode, undefined);
+      assert.is(altered.body.code, "PAGE_BAD_REQUEST", "the password is bound to the browser's key");
+      for (let count = 0; count < 5; count += 1) assert.is((await ask(PASSWORD)).sealedCode, undefined);
       assert.is((await ask(password)).code, "PAGE_DOOR_CLOSED");
     }),
   ));

@@ -247,11 +247,7 @@ function withRefusedPrices(payments: number, act: (world: PageWorld, office: Off
       });
       await submitChanges({ ...signing, sequence: 2 }, paid);
       const code = await new OwnerFiles(world.directory, randomBytes).firstCode();
-      await world.ask("/page/v1/owner/claim", {
-        code,
-        password: await encrypted(world, KEY_PASSPHRASE),
-        isOpen: true,
-      });
+      await world.send("/page/v1/owner/claim", { code, password: KEY_PASSPHRASE }, { isOpen: true });
       await act(world, office);
     },
   );

@@ -120,7 +120,8 @@ test("after the first password, the setup code reads measurements only for the d
     await withGateway(directory, { clock }, async (url) => {
       const seen = async () => {
         const installer = new Browser();
-        const signIn = await installer.ask(url, "session", { code: await setupCodeIn(directory) });
+        const sealed = await installer.sealed(url, "session", { code: await setupCodeIn(directory) });
+        const signIn = await installer.ask(url, "session", sealed);
         const states = [
           signIn,
           await installer.ask(url, "state"),

@@ -16,7 +16,6 @@ import {
 } from "../../../agent/config/stored/claimCodeFile.ts";
 import { MAX_KEYS, OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { MAX_TRANSACTION_BYTES } from "../../../agent/core/ledger/state/transaction.ts";
-import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import { MAX_EVENT_STREAMS } from "../../../agent/web/apiRoutes.ts";
 import { MAX_REQUESTS, rateLimit } from "../../../agent/web/guards.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
@@ -92,7 +91,11 @@ test("an owner code whose file a power cut has left behind cannot replace the pa
   }));
 
 for (const [request, path, body] of [
-  ["signing in", "/page/v1/session", () => ({ code: OWN_CODE })],
+  [
+    "signing in",
+    "/page/v1/session",
+    ({ sealed }: PageWorld) => sealed("/page/v1/session", { code: OWN_CODE }),
+  ],
   ["setting the clock", "/page/v1/gateway/clock", () => ({ nowMs: Date.now() })],
 ] as const)
   test(`${request} with a label during the first password leaves no setup session`, async () => {
@@ -114,7 +117,7 @@ for (const [request, path, body] of [
         await Promise.race([claimed, setTimeout(1_500)]);
         meanwhile = async () => {};
       };
-      assert.is((await world.ask(path, body())).status, 200);
+      assert.is((await world.ask(path, await body(world))).status, 200);
       assert.is((await claimed)?.status, 200);
       assert.is((await world.ask(OWNER)).body.isInstaller, false);
     });
@@ -286,14 +289,10 @@ async function owner({ directory }: PageWorld, ...args: string[]): Promise<strin
   return out.trim() || error;
 }
 
-async function claim({ ask }: PageWorld, code: string, password = PASSWORD): Promise<PageAnswer> {
-  return ask(`${OWNER}/claim`, {
-    code,
-    isOpen: false,
-    password: sealPassphrase(password, (await ask(OWNER)).body.wordKey),
-  });
+function claim({ send }: PageWorld, code: string, password = PASSWORD): Promise<PageAnswer> {
+  return send(`${OWNER}/claim`, { code, password }, { isOpen: false });
 }
 
-async function signIn({ ask }: PageWorld, password: string): Promise<PageAnswer> {
-  return ask(`${OWNER}/sign-in`, { password: sealPassphrase(password, (await ask(OWNER)).body.wordKey) });
+function signIn({ send }: PageWorld, password: string): Promise<PageAnswer> {
+  return send(`${OWNER}/sign-in`, { password });
 }

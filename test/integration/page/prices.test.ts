@@ -30,8 +30,7 @@ test("only the owner and the installer reach the form's routes, even if anyone m
     const files = new OwnerFiles(directory, randomBytes);
     const code = await files.firstCode();
     const key = await files.newKey("script", "change");
-    const password = await encrypted(world, KEY_PASSPHRASE);
-    await ask(`${API}/owner/claim`, { code, password, isOpen: true });
+    await world.send(`${API}/owner/claim`, { code, password: KEY_PASSPHRASE }, { isOpen: true });
     assert.is(said(await ask(`${API}/prices`)), "200");
     for (const headers of [{ cookie: "" }, { cookie: "", authorization: `Bearer ${key}` }])
       for (const [path, body] of [[""], ["/preview", EUROS], ["/sign", {}]] as const)
@@ -183,9 +182,9 @@ test("the wizard checks prices before it stores them, and creates only the stree
       assert.is(said(await ask(`${API}/street/terms`, { ...terms, ...wrong })), "400 PAGE_BAD_REQUEST");
     assert.is((await ask(`${API}/state`)).body.terms, null);
     assert.is((await ask(`${API}/street/terms`, terms)).body.firstPrices.prices.week[0].trade, "200000");
-    await ask(`${API}/street/confirm`, { name: "oak-2", code: "AAAABBBB" });
+    await world.send(`${API}/street/confirm`, { code: "AAAABBBB" }, { name: "oak-2" });
     const begin = async (shown: object) =>
-      said(await ask(`${API}/street/begin`, { passphrase: await encrypted(world, KEY_PASSPHRASE), shown }));
+      said(await world.send(`${API}/street/begin`, { passphrase: KEY_PASSPHRASE }, { shown }));
     const cheaper = { ...terms, tariff: { ...EUROS, trade: "0.10" } };
     assert.is(await begin({ terms: cheaper, homes: ["oak-2"] }), "409 PAGE_NOT_NOW");
     assert.is(await begin({ terms, homes: [] }), "409 PAGE_NOT_NOW");

@@ -13,8 +13,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
 import { fromHex, toHex } from "../../../agent/core/bytes.ts";
-import { encryptPassphrase, passphraseKeyOf } from "../../../agent/core/membership/sealedPassphrase.ts";
+import { passphraseKeyOf } from "../../../agent/core/membership/sealedPassphrase.ts";
 import type { MeterKey } from "../../../agent/ports/commissioning.ts";
+import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
 import { PageStore } from "../../../agent/web/pageStore.ts";
 import { telegramFailure } from "../../../drivers/telegram/telegramAdvice.ts";
 import { failsWith } from "../../support/base/failure.ts";
@@ -46,14 +47,14 @@ test("a visitor without a session sees the wizard but no data of the gateway", (
   }));
 
 test("the setup code opens a session that no script can read, and five wrong codes lock out all but signed-in phones", () =>
-  withPage({}, async ({ ask, signIn, url }) => {
-    const { headers } = await ask(`${API}/session`, { code: "k7qm-2x9f" });
+  withPage({}, async ({ ask, send, sealed, signIn, url }) => {
+    const { headers } = await send(`${API}/session`, { code: "k7qm-2x9f" });
     assert.match(headers.get("set-cookie") ?? "", /HttpOnly; SameSite=Strict$/);
-    const stranger = (code: string) =>
+    const stranger = async (code: string) =>
       fetch(`${url}${API}/session`, {
         method: "POST",
         headers: { origin: url, "content-type": "application/json" },
-        body: JSON.stringify({ code }),
+        body: JSON.stringify(await sealed(`${API}/session`, { code })),
       });
     for (let tries = 0; tries < 4; tries++) assert.is((await stranger("AAAAAAAA")).status, 401);
     const closed = await stranger("AAAAAAAA");
@@ -197,24 +198,27 @@ test("a founder's decisions, sessions and the encrypted key survive a restart, u
       const { ask } = world;
       await world.signIn();
       await ask(`${API}/household`, await foundMeters(world));
-      assert.is((await ask(`${API}/street/confirm`, { name: "haus-7", code: "AAAABBBB" })).status, 409);
+      assert.is(
+        (await world.send(`${API}/street/confirm`, { code: "AAAABBBB" }, { name: "haus-7" })).status,
+        409,
+      );
       cookie = world.cookie();
       await ask(`${API}/street/terms`, TERMS);
     });
-    await withPage({ directory, founding }, async ({ ask }) => {
+    await withPage({ directory, founding }, async ({ ask, send }) => {
       const headers = { cookie };
       assert.equal((await ask(`${API}/state`, undefined, headers)).body.terms, TERMS);
-      const wrong = await ask(`${API}/street/confirm`, { name: "haus-7", code: "BBBBAAAA" }, headers);
+      const wrong = await send(`${API}/street/confirm`, { code: "BBBBAAAA" }, { name: "haus-7" }, headers);
       assert.is(wrong.body.code, "FOUNDING_CODE_WRONG");
-      await ask(`${API}/street/confirm`, { name: "haus-7", code: "AAAABBBB" }, headers);
+      await send(`${API}/street/confirm`, { code: "AAAABBBB" }, { name: "haus-7" }, headers);
       const wordKey = fromHex((await ask(`${API}/state`, undefined, headers)).body.wordKey);
       const old = await ask(
         `${API}/street/begin`,
-        { passphrase: sealedTo(passphraseKeyOf(wordKey)) },
+        sealRequest(`${API}/street/begin`, {}, { passphrase: PASSPHRASE }, toHex(passphraseKeyOf(wordKey))),
         headers,
       );
       assert.is(old.body.code, "PAGE_STARTED_ANEW");
-      await ask(`${API}/street/begin`, { passphrase: sealedTo(wordKey) }, headers);
+      await send(`${API}/street/begin`, { passphrase: PASSPHRASE }, {}, headers);
     });
     await withPage({ directory, founding }, async ({ ask }) => {
       const headers = { cookie };
@@ -223,7 +227,7 @@ test("a founder's decisions, sessions and the encrypted key survive a restart, u
       assert.is(file.headers.get("content-disposition"), 'attachment; filename="lindenstrasse-key.edso"');
       assert.is(file.body, `sealed with ${PASSPHRASE}`);
       const saved = async (body: object) => (await ask(`${API}/street/key/saved`, body, headers)).body;
-      for (const body of [{}, { sealedKey: "" }, { sealedKey: btoa(file.body.slice(0, -1)) }])
+      for (const body of [{ sealedKey: "" }, { sealedKey: btoa(file.body.slice(0, -1)) }])
         assert.is((await saved(body)).code, "PAGE_KEY_NOT_SAVED");
       const again = await ask(`${API}/street/key?ending=.txt`, undefined, headers);
       assert.match(again.headers.get("content-disposition")!, '"lindenstrasse-key.edso.txt"');
@@ -239,7 +243,7 @@ test("renaming the street drops the homes that were added under the first name",
     await world.signIn();
     await ask(`${API}/household`, await foundMeters(world));
     await ask(`${API}/street/terms`, TERMS);
-    await ask(`${API}/street/confirm`, { name: "haus-7", code: "AAAABBBB" });
+    await world.send(`${API}/street/confirm`, { code: "AAAABBBB" }, { name: "haus-7" });
     const confirmed = async (terms: object) =>
       (await ask(`${API}/street/terms`, terms)).body.neighbours[0].isConfirmed;
     assert.ok(await confirmed({ ...TERMS, mode: "islanded" }));
@@ -306,7 +310,8 @@ test("a meter's keys are tried, stored for the gateway alone, and never sent bac
     await ask(`${API}/scan`, { sweep: "short" });
     const { meters, wordKey } = (await ask(`${API}/state`)).body;
     const { id, key } = meters[0];
-    const send = (keys: string) => ask(`${API}/scan/key`, { id, keys: sealedTo(fromHex(wordKey), keys) });
+    const send = (keys: string) =>
+      ask(`${API}/scan/key`, sealRequest(`${API}/scan/key`, { id }, { keys }, wordKey));
     const becomes = async (state: string) => {
       while ((await ask(`${API}/state`)).body.meters[0].key !== state) await sleep(200);
     };
@@ -351,11 +356,6 @@ test("a bare host is scanned at the factory ports and unit ids, and an address w
 });
 
 test.run();
-
-/** Returns the passphrase encrypted as the wizard sends it. */
-function sealedTo(wordKey: Uint8Array, secret = PASSPHRASE): string {
-  return Buffer.from(encryptPassphrase(secret, wordKey, new Uint8Array(32).fill(3))).toString("base64");
-}
 
 function ledgerKey(directory: string): Promise<string> {
   return readFile(join(directory, "keys/ledger.key"), "utf8");

@@ -1,5 +1,6 @@
 /** Checks that the sandboxed web UI can set the guest's clock through edso-clock.socket. */
 import * as assert from "uvu/assert";
+import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
 import type { Home } from "../emulated/home.ts";
 import type { Scene } from "./route.ts";
 
@@ -36,7 +37,8 @@ async function signIn(home: Home): Promise<(nowMs: number) => Promise<Response>>
     });
   const { code } = JSON.parse(await home.shell.run("sudo edso street code --json"));
   await home.showsPage();
-  const session = await post("session", { code });
+  const { wordKey } = await (await fetch(`${origin}/page/v1/owner`)).json();
+  const session = await post("session", sealRequest("/page/v1/session", {}, { code }, wordKey));
   assert.is(session.status, 200, await session.text());
   const [cookie] = session.headers.getSetCookie().map((header) => header.split(";")[0]);
   return (nowMs) => post("gateway/clock", { nowMs }, cookie);

@@ -83,7 +83,8 @@ wpa_supplicant -B -i wlan3 -c /run/phone.conf
 busybox udhcpc -i wlan3 -q -n -t 40 -T 2 -s /usr/local/bin/rig-address'`);
 
     this.#origin = `http://${address}`;
-    await this.ask("session", { code });
+    const { wordKey } = await this.ask("owner");
+    await this.ask("session", sealRequest("/page/v1/session", {}, { code }, wordKey));
   }
 
   /** Runs a command on the phone. */

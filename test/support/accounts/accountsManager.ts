@@ -18,7 +18,10 @@ export async function managerOf(
 ) {
   const { wordKey } = (await ask("/page/v1/owner")).body;
   const code = await new OwnerFiles(directory, randomBytes).newCode();
-  await ask("/page/v1/owner/claim", { code, password: sealPassphrase(PASSWORD, wordKey), isOpen: true });
+  await ask(
+    "/page/v1/owner/claim",
+    sealRequest("/page/v1/owner/claim", { isOpen: true }, { code, password: PASSWORD }, wordKey),
+  );
   const job = async (action: string, asked: object) => {
     let { body } = await ask(`${API}/${action}`, asked);
     while (body.kind === "running") ({ body } = await ask(`${API}/jobs/${body.id}`));

@@ -9,7 +9,6 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import * as assert from "uvu/assert";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
-import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import { freePorts } from "../base/freePorts.ts";
 import { type PageWorld, withPage } from "./pageWorld.ts";
 
@@ -67,7 +66,7 @@ export async function checkHttpsProxy(startProxy: StartProxy): Promise<void> {
 
 async function checkSignIn(world: PageWorld, send: Send): Promise<void> {
   const code = await new OwnerFiles(world.directory, randomBytes).newCode();
-  const body = { code, password: await sealed(world, PASSWORD), isOpen: true };
+  const body = await world.sealed("/page/v1/owner/claim", { code, password: PASSWORD }, { isOpen: true });
   for (const origin of ["https://evil.example", `http://${HOST}`, world.url])
     assert.is(await statusOf(send("/page/v1/owner/claim", { from: OWNER, body, headers: { origin } })), 403);
   const claimed = (await send("/page/v1/owner/claim", { from: OWNER, body })).resume();
@@ -91,13 +90,15 @@ async function checkSignIn(world: PageWorld, send: Send): Promise<void> {
 }
 
 async function checkLockouts(world: PageWorld, send: Send): Promise<void> {
-  const enter = (from: string, code: string, forged: string) =>
-    statusOf(send("/page/v1/session", { from, body: { code }, headers: { "x-forwarded-for": forged } }));
+  const enter = async (from: string, code: string, forged: string) => {
+    const body = await world.sealed("/page/v1/session", { code });
+    return statusOf(send("/page/v1/session", { from, body, headers: { "x-forwarded-for": forged } }));
+  };
   for (const [guess, status] of [401, 401, 401, 401, 429].entries())
     assert.is(await enter(STRANGER, "AAAAAAAA", `192.0.2.${guess}`), status);
   assert.is(await enter(STRANGER, "K7QM2X9F", OWNER), 429);
   assert.is(await enter(OWNER, "K7QM2X9F", STRANGER), 200);
-  const local = await world.ask("/page/v1/session", { code: "K7QM2X9F" });
+  const local = await world.send("/page/v1/session", { code: "K7QM2X9F" });
   assert.match(local.headers.get("set-cookie") ?? "", /^edso_session=(?!.*Secure)/);
 }
 
@@ -119,10 +120,6 @@ async function checkWithoutProxy({ server }: PageWorld): Promise<void> {
   assert.is(await get("/", "127.0.0.1", "evil.example"), 421);
   assert.is(await get("/api/v1/household/now", STRANGER, "192.168.1.2"), 421);
   assert.is(await get("/street/v1/hello", "127.0.0.1"), 403);
-}
-
-async function sealed(world: PageWorld, password: string): Promise<string> {
-  return sealPassphrase(password, (await world.ask("/page/v1/owner")).body.wordKey);
 }
 
 async function statusOf(response: Promise<IncomingMessage>): Promise<number | undefined> {

@@ -17,6 +17,7 @@ import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import type { ShortCode } from "../../../agent/core/membership/shortCode.ts";
 import { TotalsFiles } from "../../../agent/history/totals/totalsFiles.ts";
 import type { Logger } from "../../../agent/ports/logger.ts";
+import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
 import { readListedBills } from "../../../agent/web/bills/readOwnBills.ts";
 import {
   type HouseholdDependencies,
@@ -42,6 +43,15 @@ export type PageWorld = {
   readonly server: PageServer;
   /** Sends a request as the web UI would, and returns its status and body. */
   ask(path: string, asked?: unknown, headers?: Record<string, string>): Promise<PageAnswer>;
+  /** Returns a request's body, with the secrets encrypted for that request. */
+  sealed(path: string, secrets: Record<string, string>, plain?: object): Promise<object>;
+  /** Sends a request that has secrets. */
+  send(
+    path: string,
+    secrets: Record<string, string>,
+    plain?: object,
+    headers?: Record<string, string>,
+  ): Promise<PageAnswer>;
   /** Returns the cookie that the browser would keep. */
   cookie(): string;
   /** Enters the code, so that later requests have a session. */
@@ -76,7 +86,7 @@ export async function withPage(
     { ...madeUp(directory, founding, nowMs), ...modules },
   );
   const browser = browserAt(`http://127.0.0.1:${server.port}`);
-  const signIn = async () => void (await browser.ask("/page/v1/session", { code: OWN_CODE }));
+  const signIn = async () => void (await browser.send("/page/v1/session", { code: OWN_CODE }));
   try {
     await act({ ...browser, directory, founding, server, signIn });
   } finally {
@@ -86,7 +96,7 @@ export async function withPage(
 }
 
 /** Sends requests to a web UI, and keeps its cookie. */
-export function browserAt(url: string): Pick<PageWorld, "url" | "ask" | "cookie"> {
+export function browserAt(url: string): Pick<PageWorld, "url" | "ask" | "sealed" | "send" | "cookie"> {
   let cookie = "";
   const ask = async (path: string, asked?: unknown, headers: Record<string, string> = {}) => {
     const sent = { origin: url, cookie, "content-type": "application/json", ...headers };
@@ -97,7 +107,11 @@ export function browserAt(url: string): Pick<PageWorld, "url" | "ask" | "cookie"
     const isJson = response.headers.get("content-type")?.startsWith("application/json") === true;
     return { status: response.status, headers: response.headers, body: isJson ? JSON.parse(text) : text };
   };
-  return { url, ask, cookie: () => cookie };
+  const sealed: PageWorld["sealed"] = async (path, secrets, plain = {}) =>
+    sealRequest(path, plain, secrets, (await ask("/page/v1/owner")).body.wordKey);
+  const send: PageWorld["send"] = async (path, secrets, plain, headers) =>
+    ask(path, await sealed(path, secrets, plain), headers);
+  return { url, ask, sealed, send, cookie: () => cookie };
 }
 
 /** Returns the household's services for a gateway whose agent, if it runs, listens at `agent.sock` in the directory. */
