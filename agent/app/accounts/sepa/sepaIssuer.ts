@@ -52,7 +52,8 @@ export function withAddress(
   { address }: BillSettings,
 ): { readonly issuer: SepaBatch["issuer"]; readonly warnings: readonly string[] } {
   const isNeeded = orders.some(({ party }) => [issuer, party].some(({ iban }) => sepaAreaOf(iban) !== "eea"));
-  if (!isNeeded) return { issuer, warnings: [] };
+  // The Austrian banks' schema (PSA, pain.001.001.09.at.005) allows no address for the holder of the account.
+  if (!isNeeded || issuer.iban.startsWith("AT")) return { issuer, warnings: [] };
   if (address === undefined)
     return {
       issuer,
