@@ -17,6 +17,7 @@ import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
 import type { Commit } from "../accounts/commitChange.ts";
 import type { Progress } from "../ledger/source.ts";
 import type { OperatorFile } from "../operator/operatorFile.ts";
+import { OperatorFileError } from "../operator/read/reading.ts";
 import { readOperatorFile, withoutTotalsMessages } from "../operator/read/readOperatorFile.ts";
 import type { LocalPlan } from "../plan.ts";
 import { checkOperator } from "./checkOperator.ts";
@@ -66,6 +67,7 @@ export async function planOperatorImport(
     onProgress?.(READING_PERCENT + ((100 - READING_PERCENT) * done) / total, 100);
   const delivery = withoutTotalsMessages(given);
   const files = await dailyFiles(community, delivery.files, onProgress);
+  assertSharedEnergy(files);
   const span = {
     from: Math.min(...files.map(({ from }) => from)),
     to: Math.max(...files.map(({ to }) => to)),
@@ -130,6 +132,22 @@ async function dailyFiles(
     files.push(await withPauses(dailyFile(community, file, read)));
   }
   return files.sort((one, other) => (one.createdMs ?? 0) - (other.createdMs ?? 0));
+}
+
+/** Refuses raw readings, which a Swiss vZEV gets. They say what each meter counted, and not what was shared. */
+function assertSharedEnergy(files: readonly DailyFile[]): void {
+  const hasValue = (values: Float64Array | null) => values?.some((value) => value >= 0);
+  const areRaw = ({ layout, isCancellation, read }: DailyFile) =>
+    (layout === "sdat" || layout === "plain") &&
+    !isCancellation &&
+    read.some(({ metered }) => hasValue(metered)) &&
+    !read.some(({ shared }) => hasValue(shared));
+  if (files[0] === undefined || !files.every(areRaw)) return;
+  throw new OperatorFileError("OPERATOR_FILE_FORMAT", {
+    path: files[0].name,
+    why: msg`${files[0].name} has only raw meter readings, and not the energy that each point bought or sold`,
+    fix: msg`import the operator's allocation; edso does not divide readings, so a vZEV must do that itself and add the columns bought and sold`,
+  });
 }
 
 /** The files of another community would prevent all bills of their days. */

@@ -73,7 +73,8 @@ function columnsOf({ headerLine: line, header }: Table, reading: Reading): reado
     else if (columns.indexOf(columns[at] ?? null) !== at)
       throw reading.invalid(line, msg`there are two columns ${quoted(heading)}`, msg`remove one of them`);
   }
-  if (columns.includes("bought") || columns.includes("sold")) return columns;
+  if (DIRECTIONS.some(({ shared, metered }) => columns.includes(shared) || columns.includes(metered)))
+    return columns;
   throw reading.invalid(line, msg`there is no column bought or sold`, msg`add these columns, in kWh`);
 }
 
@@ -99,8 +100,12 @@ function usedDirections(
 
 /** A number such as `1,250` is read as a fraction. In a row of days or months, it could also be thousands. */
 function checkSeparators(series: readonly PointSeries[], reading: Reading): void {
-  const hasLongRow = ({ edgesMs, shared }: PointSeries) =>
-    shared.some((value, at) => value >= 0 && (edgesMs[at + 1] as number) - (edgesMs[at] as number) > HOUR_MS);
+  const hasLongRow = ({ edgesMs, metered, shared }: PointSeries) =>
+    shared.some(
+      (value, at) =>
+        (value >= 0 || (metered?.[at] as number) >= 0) &&
+        (edgesMs[at + 1] as number) - (edgesMs[at] as number) > HOUR_MS,
+    );
   for (const { text, line, isContradicted } of series.some(hasLongRow) ? reading.numbers.ambiguities() : []) {
     if (isContradicted)
       throw reading.invalid(

@@ -103,6 +103,8 @@ export const deCommunity = {
   "the column {0} is not in kWh": "die Spalte {0} ist nicht in kWh angegeben",
   "convert it to kWh": "rechnen Sie sie in kWh um",
   "remove one of them": "entfernen Sie eine davon",
+  "{0} has only raw meter readings, and not the energy that each point bought or sold": "{0} enthält nur die Messwerte der Zähler, aber nicht die Energie, die jeder Zählpunkt aus der Gemeinschaft bezogen oder an sie geliefert hat",
+  "import the operator's allocation; edso does not divide readings, so a vZEV must do that itself and add the columns bought and sold": "importieren Sie die Zuteilung des Netzbetreibers; edso teilt Messwerte nicht auf, ein vZEV muss das also selbst tun und die Spalten „bought“ und „sold“ ergänzen",
   "there is no column bought or sold": "es gibt weder eine Spalte „bought“ (Bezug) noch „sold“ (Lieferung)",
   "add these columns, in kWh": "ergänzen Sie diese Spalten, mit Werten in kWh",
   "the separator in {0} could mark decimals or thousands": "das Trennzeichen in {0} kann Nachkommastellen oder Tausender abtrennen",

@@ -305,4 +305,21 @@ test("a value that a later file has confirmed stays when the earlier file is wit
     ]);
   }));
 
+test("raw readings are refused as that, unless the shared energy comes with them", () =>
+  withOakRoad(async ({ open }) => {
+    const accounting = await open();
+    const values = Array(96).fill(1_000);
+    const day = { startMs: Date.UTC(2027, 0, 1), series: [{ ...AT1, metered: values, shared: values }] };
+    const sdat = { name: "raw.xml", bytes: sdatXml(day, { products: ["total"] }) };
+    const plain = {
+      name: "raw.csv",
+      bytes: Buffer.from("point,from,to,import,export\nAT1,2027-01,2027-02,5,\n"),
+    };
+    for (const file of [sdat, plain]) {
+      const { detail } = await failsWith(() => previewOf(accounting, file), "OPERATOR_FILE_FORMAT");
+      assert.match(detail.why, `${file.name} has only raw meter readings`);
+    }
+    assert.ok((await previewOf(accounting, sdat, message(5, 1))).changes);
+  }));
+
 test.run();

@@ -355,7 +355,7 @@ const REFUSALS: Readonly<Record<string, readonly (readonly [BankFile, string])[]
     [plain('A;2026-01;2026-02;"1'), "quote is not closed"],
     ["point,from,to,bought,sold\nA,2026-01,2026-02,1,5,", "more cells than the header"],
     ["point,from,to,bought_wh", "is not in kWh"],
-    ["point,from,to,import", "no column bought or sold"],
+    ["point,from,to,quality", "no column bought or sold"],
     ["point,from,to,sold,sold", "two columns"],
     [sdatXml(JUNE).subarray(0, -50), "not well-formed XML"],
     [gzipSync(sdatXml(JUNE)).subarray(0, -9), "damaged or incomplete gzip"],
