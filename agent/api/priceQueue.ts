@@ -56,6 +56,8 @@ export type QueuedView = InferReadonly<typeof queuedView>;
 
 /** The agent's operations for dated prices. */
 export interface PricesApi {
+  /** True if this gateway publishes the mean of each hour. */
+  readonly hourlyPrices?: boolean;
   /**
    * Queues market prices, which this gateway signs when the ledger accepts them.
    *

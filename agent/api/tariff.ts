@@ -54,6 +54,10 @@ export const tariffView = z.object({
     .describe(
       "Present if the street uses dated prices. From this interval on, none are published yet, and `steps` has the weekly prices.",
     ),
+  hourlyPrices: z
+    .literal(true)
+    .optional()
+    .describe("Present if this gateway publishes the mean of each hour's market prices."),
   credit: z
     .string()
     .optional()

@@ -13,16 +13,18 @@ export function priceModulesOf(
   config: Config,
   intervalMs: number,
   closers: Closers,
-): Pick<AgentModules, "priceQueue" | "priceSource" | "secondPriceSource"> {
+): Pick<AgentModules, "priceQueue" | "hourlyPrices" | "priceSource" | "secondPriceSource"> {
   const priceQueue = priceQueueFile(join(config.dataDirectory, "prices.queue"));
+  const { hourlyPrices = false } = config;
   const url = priceServiceUrl(config, intervalMs);
-  if (url === null) return { priceQueue };
+  if (url === null) return { priceQueue, hourlyPrices };
   const stopping = new AbortController();
   closers.push(async () => stopping.abort());
   const stopped = stopping.signal;
   const secondUrl = secondPriceServiceUrl(config, intervalMs);
   return {
     priceQueue,
+    hourlyPrices,
     priceSource: energyCharts({ url, stopped }),
     ...(secondUrl !== null && { secondPriceSource: smard({ url: secondUrl, stopped }) }),
   };

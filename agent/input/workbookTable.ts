@@ -28,7 +28,7 @@ export function* workbookAsCsv(
 }
 
 /** Writes the rows with semicolons. A row keeps its number as its line. */
-export function sheetAsCsv(rows: Sheet["rows"]): string {
+function sheetAsCsv(rows: Sheet["rows"]): string {
   const lines = rows.flatMap(({ line, values }, at) => {
     const empty = Math.min(Math.max(0, line - (rows[at - 1]?.line ?? 0) - 1), MAX_EMPTY_ROWS);
     return [...Array.from({ length: empty }, () => []), values];

@@ -103,6 +103,8 @@ export type AgentModules = OpenRecords &
     readonly priceSource?: PriceSource;
     /** It is asked for the prices that the first source lacks. */
     readonly secondPriceSource?: PriceSource;
+    /** True if this gateway publishes the mean of each hour's market prices. */
+    readonly hourlyPrices?: boolean;
     /** The ways to a regional service. If absent, no upload is built. */
     readonly region?: RegionAccess;
     /** The directory of plaintext names. If absent, no names are fetched. */

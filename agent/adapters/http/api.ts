@@ -243,7 +243,10 @@ function serveView(api: Hono, view: AgentView): void {
     accepted(await bids.placeBid(bid), "the bid would have no effect"),
   );
   serveCall(api, ENDPOINTS.policies, () => money.policies());
-  serveCall(api, ENDPOINTS.tariff, () => money.tariff());
+  serveCall(api, ENDPOINTS.tariff, async () => ({
+    ...(await money.tariff()),
+    ...(view.prices.hourlyPrices && { hourlyPrices: true as const }),
+  }));
   serveCall(api, ENDPOINTS.accounts, () => money.accounts());
 }
 

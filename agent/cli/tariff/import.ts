@@ -6,7 +6,7 @@ import type { QueueRequest } from "../../api/priceQueue.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { PRICE_UNITS, type PriceUnit } from "../../app/prices/priceFile/column.ts";
-import { readPriceFile } from "../../app/prices/priceFile/readPriceFile.ts";
+import { type PriceFileOptions, readPriceFile } from "../../app/prices/priceFile/readPriceFile.ts";
 import { tariffStreetOf } from "../../app/prices/tariffStreet.ts";
 import { greatest } from "../../core/integers.ts";
 import { sortedByStart } from "../../core/market/policy.ts";
@@ -87,7 +87,9 @@ async function importPrices(path: string, flags: ImportFlags, dependencies: Base
  *
  * @throws AppError `PRICES_NOT_PUBLISHER`
  */
-async function publishingStreet(agent: LocalApi): Promise<ImportStreet & { readonly usualPrice: bigint }> {
+async function publishingStreet(
+  agent: LocalApi,
+): Promise<ImportStreet & Pick<PriceFileOptions, "usualPrice" | "zones">> {
   const [view, status, { members }] = await Promise.all([agent.tariff(), agent.status(), agent.charter()]);
   const [self = ""] = status.address.split(".");
   const street = tariffStreetOf(view, Date.parse(status.now));
@@ -103,8 +105,12 @@ async function publishingStreet(agent: LocalApi): Promise<ImportStreet & { reado
       0n,
       ...own.week.flatMap(({ trade, supplierSells }) => [trade, supplierSells]),
     );
+    const zones = tariffs.flatMap(({ dated }) => (dated?.publisher === self ? [dated.zone] : []));
     return {
       ...street,
+      // While a policy names no zone, the street may follow any market.
+      zones: zones.every((zone) => zone !== null) ? [...new Set(zones)] : [],
+      hourlyPrices: view.hourlyPrices === true,
       publisher: self,
       currency: own.currency,
       timeZone: own.timeZone,

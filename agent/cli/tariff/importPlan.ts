@@ -8,6 +8,7 @@ import { coinsText, shortCoins } from "../../core/market/coins.ts";
 import { stepAt } from "../../core/market/policy.ts";
 import { datedPrices } from "../../core/market/priceSeries.ts";
 import {
+  hourlyMeans,
   MAX_QUEUED_DAYS,
   type PriceSpan,
   type Span,
@@ -29,6 +30,8 @@ export type ImportStreet = Pick<TariffStreet, "intervalMs" | "earliest" | "deplo
   readonly publisher: string;
   readonly currency: string;
   readonly timeZone: string;
+  /** True if that gateway publishes the mean of each hour. */
+  readonly hourlyPrices?: boolean;
 };
 
 /** The prices to queue, and what the user must see before they are signed. */
@@ -52,7 +55,7 @@ export function planImport(file: PriceFile, street: ImportStreet, listsAll: bool
   const { intervalMs, earliest, currency } = street;
   const time = new LocalTime(street.timeZone);
   const at = (interval: number) => time.textOf(interval * intervalMs).replace(/:00$/, "");
-  const all = spansOfTimes(file.prices, intervalMs);
+  const all = spansOfTimes(street.hourlyPrices ? hourlyMeans(file.prices) : file.prices, intervalMs);
   const coming = spansWithin(all, { from: earliest, to: Number.POSITIVE_INFINITY });
   const { to } = rangeOf(all);
   if (coming.length === 0)
@@ -104,7 +107,7 @@ function derivedByDay(spans: readonly PriceSpan[], street: ImportStreet, time: L
 }
 
 function fileLines(file: PriceFile, street: ImportStreet, time: LocalTime) {
-  const { prices, column, timeColumns, ignored, unit, marks, zone } = file;
+  const { prices, column, timeColumns, ignored, otherRows, unit, marks, zone } = file;
   const lengths = [...new Set(prices.map(({ startMs, endMs }) => endMs - startMs))];
   const [from, to] = [prices[0]?.startMs, prices.at(-1)?.endMs].map((ms) =>
     time.textOf(ms ?? 0).slice(0, 16),
@@ -124,7 +127,11 @@ function fileLines(file: PriceFile, street: ImportStreet, time: LocalTime) {
   return [
     `Read ${prices.length} market prices of ${lengths.map((ms) => ms / 60_000).join(" or ")} minutes each:`,
     ...textTable(["", ""], rows).slice(1),
-    ...(isAveraged ? ["Each of the street's intervals gets the mean of the prices within it."] : []),
+    ...(otherRows > 0 ? [`${otherRows} rows of another auction or zone were left out.`] : []),
+    ...(street.hourlyPrices ? ["Each hour gets the mean of its prices, because hourlyPrices is set."] : []),
+    ...(isAveraged && !street.hourlyPrices
+      ? ["Each of the street's intervals gets the mean of the prices within it."]
+      : []),
   ];
 }
 

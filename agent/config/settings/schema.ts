@@ -235,6 +235,10 @@ export const configSchema = z.strictObject({
     .meta({ description: "The event log, which is written to stdout." }),
   mqtt: mqttSchema,
   notify: notifySchema,
+  hourlyPrices: z.boolean().optional().meta({
+    description:
+      "Whether this gateway publishes the mean of each hour instead of the market's quarter hours, for a supply contract with hourly prices. It applies to the prices that it fetches or imports from then on. If omitted, it does not.",
+  }),
   priceService: priceServiceSchema,
   region: regionSchema,
   surplus: surplusSchema,

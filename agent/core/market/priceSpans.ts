@@ -3,7 +3,7 @@
  * The ledger's rules do not depend on this file.
  */
 import { floorDivided } from "../integers.ts";
-import { DAY_MS, intervalIndex, type PricePerKwh, pricePerKwh } from "../units.ts";
+import { DAY_MS, HOUR_MS, intervalIndex, type PricePerKwh, pricePerKwh } from "../units.ts";
 import { MAX_SERIES_PRICES, type PriceSeries } from "./priceSeries.ts";
 
 /** A market price for the Unix times `[startMs, endMs)`. */
@@ -59,6 +59,15 @@ export function spansOfTimes(prices: readonly TimedPrice[], intervalMs: number):
     }
 
   return spans;
+}
+
+/** Returns the mean of each full hour, as a supplier with hourly prices bills it. An incomplete hour gets none. */
+export function hourlyMeans(prices: readonly TimedPrice[]): readonly TimedPrice[] {
+  return spansOfTimes(prices, HOUR_MS).map(({ from, to, price }) => ({
+    startMs: from * HOUR_MS,
+    endMs: to * HOUR_MS,
+    price,
+  }));
 }
 
 /** Returns the prices of several series. Where they overlap, the later one applies. */

@@ -46,6 +46,7 @@ export async function startDatedPrices(modules: DatedPricesModules, closers: Clo
   });
   work();
   return {
+    hourlyPrices: modules.hourlyPrices === true,
     queuePrices: (request) => queuePrices(publisher, request),
     notices: () => {
       if (!publisher.isCurrent()) return [];

@@ -4,7 +4,7 @@
  */
 import { backOff } from "../../base/backOff.ts";
 import { zoneFault } from "../../core/market/biddingZones.ts";
-import { type Span, spansOfTimes, spansWithin } from "../../core/market/priceSpans.ts";
+import { hourlyMeans, type Span, spansOfTimes, spansWithin } from "../../core/market/priceSpans.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../core/units.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -22,6 +22,8 @@ export type PriceFetcherModules = {
   readonly priceSource?: PriceSource | undefined;
   /** It is asked if prices are still missing after the first source. */
   readonly secondPriceSource?: PriceSource | undefined;
+  /** True if the mean of each hour is published instead of the auction's quarter hours. */
+  readonly hourlyPrices?: boolean | undefined;
   readonly logger: Logger;
 };
 
@@ -180,8 +182,8 @@ export class PriceFetcher {
 
   /** Queues only the prices that are missing, so that imported prices take precedence. */
   async #queue(zone: string, { prices }: PriceAnswer & { kind: "prices" }, source: string): Promise<void> {
-    const { ledger, logger } = this.#modules;
-    const spans = spansOfTimes(prices, ledger.next.genesis.intervalMs);
+    const { ledger, logger, hourlyPrices } = this.#modules;
+    const spans = spansOfTimes(hourlyPrices ? hourlyMeans(prices) : prices, ledger.next.genesis.intervalMs);
     const wanted = this.#wanted(prices.at(-1)?.endMs ?? 0);
     const added = wanted?.zone === zone ? wanted.spans.flatMap((span) => spansWithin(spans, span)) : [];
     logger.info("prices.fetched", { zone, source, prices: prices.length, added: added.length });

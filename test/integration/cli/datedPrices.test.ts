@@ -96,6 +96,26 @@ test("imported prices are shown first, and then apply within the cap, with the t
     assert.not.match(await upcoming(office), "0.415");
   }));
 
+test("with hourlyPrices, fetched and imported prices are the mean of their hour, and another zone is refused", () => {
+  // The hour from 12:00 UTC has 10, 20, 30 and 60 EUR/MWh.
+  const prices = [10_000n, 20_000n, 30_000n, 60_000n].map((price, at) => {
+    const startMs = Date.UTC(2026, 0, 1, 12, 15 * at);
+    return { startMs, endMs: startMs + 900_000, price };
+  });
+  const modules = { hourlyPrices: true, priceSource: { dayAhead: async () => ({ kind: "prices", prices }) } };
+  return withOffice({ ...street(), moreModules: () => modules }, async (office) => {
+    await dated(office, "--zone", "AT", "--trade", "market");
+    const path = await priceFile(office, ["09:00;40", "09:15;50", "09:30;60", "09:45;130", "10:00;7"]);
+    assert.match((await tariff(office, ["import", path, "--yes"])).out, "Each hour gets the mean");
+    const steps = await upcoming(office);
+    assert.match(steps, /09:00 +0\.07 [^\n]*\n[^\n]*10:00 +0\.20 /);
+    assert.match(steps, /13:00 +0\.03 [^\n]*\n[^\n]*14:00 +0\.20 /);
+
+    await writeFile(path, "Zeit;Frankreich [€/MWh]\n01.01.2026 18:00;50\n01.01.2026 19:00;60\n");
+    assert.match((await tariff(office, ["import", path, "--yes"])).error, /zone\s+FR,/);
+  });
+});
+
 test("the queue survives a power cut, and the API refuses overlapping series", () =>
   withTemporaryDirectory((directory) =>
     withOffice(

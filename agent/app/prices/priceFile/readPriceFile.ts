@@ -15,10 +15,11 @@ import { readSeries, type Series, type SeriesLayout } from "../../../input/serie
 import { DAY_MINUTES } from "../../../input/series/rowTimes.ts";
 import { type FileKind, quoted, SeriesFile } from "../../../input/series/seriesFile.ts";
 import { type Row, sheetsOf } from "../../../input/series/sheets.ts";
-import { plainHeading, tableFault } from "../../../input/tableFile.ts";
+import { tableFault } from "../../../input/tableFile.ts";
 import { type Zone, zoneNamed } from "../../../input/timestamps.ts";
 import type { DateOrder } from "../../../input/valueParsers.ts";
 import { checkCurrency, type PriceUnit, priceColumn, priceReader, statedUnit } from "./column.ts";
+import { type OtherMarket, otherMarketFinder, otherMarketOfColumn } from "./market.ts";
 import { type FoundTable, type PriceTable, priceTableIn } from "./table.ts";
 
 /** What is known about the street, and what the user has said about the file. */
@@ -28,6 +29,8 @@ export type PriceFileOptions = {
   readonly timeZone: string;
   /** The highest price of the weekly tariff, against which the unit is checked. */
   readonly usualPrice: bigint;
+  /** The bidding zones that the street follows. If it has named none, a file of any zone is read. */
+  readonly zones?: readonly string[];
   readonly column?: string | undefined;
   readonly unit?: PriceUnit | undefined;
   readonly fileZone?: Zone | undefined;
@@ -43,6 +46,8 @@ export type PriceFile = {
   readonly timeColumns: readonly string[];
   /** The headings of the columns that were not used. */
   readonly ignored: readonly string[];
+  /** The number of rows that were left out, because they belong to another auction or zone. */
+  readonly otherRows: number;
   readonly unit: PriceUnit;
   readonly marks: Marks;
   /** The time zone of the times, or null if each one names its offset. */
@@ -53,7 +58,6 @@ export type PriceFile = {
 const MAX_FILE_BYTES = 16 * 1_048_576;
 /** Every cell stays in memory. This bounds a workbook as the size of the file bounds CSV. */
 const MAX_CELLS = MAX_FILE_BYTES / 2;
-const OTHER_SEQUENCE = /[2-9]|1\d/;
 const PRICE_FILE: FileKind = {
   maxLines: MAX_CELLS,
   maxLineCharacters: MAX_FILE_BYTES,
@@ -88,7 +92,7 @@ export async function readPriceFile(path: string, options: PriceFileOptions): Pr
 
   // Only all rows together show which column has the prices, and how they are written.
   const layout = seriesLayoutOf(found, options);
-  const { rows, series } = await readRows(found, layout);
+  const { rows, series } = await readRows(found, layout, options.zones ?? []);
   const table = { ...found, rows };
   const at = priceColumn(table, options.column, options.currency);
   const column = table.headings[at] || `number ${at + 1}`;
@@ -100,6 +104,8 @@ export async function readPriceFile(path: string, options: PriceFileOptions): Pr
       "add --unit MWh, --unit kWh or --unit ct",
     );
   checkCurrency(table, at, options.currency);
+  const other = otherMarketOfColumn(table, at, options.zones ?? []);
+  if (other !== null) throw file.invalid(other.line, other.why, other.fix);
 
   const prices = timedPrices(table, series, priceReader(table, at, unit));
   const fault = sizeFault(prices, unit, options);
@@ -113,6 +119,7 @@ export async function readPriceFile(path: string, options: PriceFileOptions): Pr
     prices,
     column,
     ...otherColumns(table, at),
+    otherRows: series.rowCount - rows.length,
     unit,
     marks: series.marks,
     zone: isLocal ? layout.zone.name : null,
@@ -139,29 +146,24 @@ function seriesLayoutOf(table: FoundTable, options: PriceFileOptions): SeriesLay
   };
 }
 
-/** Returns the rows of the European day-ahead auction. ENTSO-E gives it the sequence 1 where a zone has two. */
-async function readRows(table: FoundTable, layout: SeriesLayout) {
-  const sequenceAt = table.headings.map(plainHeading).indexOf("sequence");
+/** Returns the rows of the street's market. It refuses a file that has only others. */
+async function readRows(table: FoundTable, layout: SeriesLayout, zones: readonly string[]) {
+  const otherMarketOf = otherMarketFinder(table, zones);
   const rows: Row[] = [];
-  let otherAuction: Row | undefined;
+  let firstOther: OtherMarket | undefined;
   let cellCount = 0;
   const series = await readSeries<readonly Row[]>(table, layout, (row) => {
     cellCount += row.cells.length;
     if (cellCount > MAX_CELLS) throw table.file.refused("size", `has more than ${MAX_CELLS} cells`);
-    if (OTHER_SEQUENCE.test(row.cells[sequenceAt] ?? "")) {
-      otherAuction ??= row;
-      return null;
-    }
-    rows.push(row);
-    return rows;
+
+    const other = otherMarketOf(row);
+    if (other === null) rows.push(row);
+    else firstOther ??= other;
+    return other === null ? rows : null;
   });
 
-  if (rows.length > 0 || otherAuction === undefined) return { rows, series };
-  throw table.file.invalid(
-    otherAuction.line,
-    `its prices are those of ${quoted(otherAuction.cells[sequenceAt] ?? "")}, which is another auction than the European day-ahead auction`,
-    "export the file again when it has Sequence 1, or take the prices from SMARD or Energy-Charts",
-  );
+  if (rows.length > 0 || firstOther === undefined) return { rows, series };
+  throw table.file.invalid(firstOther.line, firstOther.why, firstOther.fix);
 }
 
 function timedPrices(

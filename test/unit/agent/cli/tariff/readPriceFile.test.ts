@@ -205,6 +205,26 @@ test("another currency is refused wherever the file states it", async () => {
     assert.equal(await inSek(titles), TWO);
 });
 
+test("another zone is refused wherever the file states it, and its rows are left out beside the street's", async () => {
+  const rows = (more: string) => [`2027-01-02 18:00;106,45${more}`, `2027-01-02 18:15;-5,1${more}`];
+  const cases = [
+    ["start;EUR/MWh;Area", ";BZN|DE-LU", "DE-LU"],
+    ["start;EUR/MWh;PriceArea", ";DK1", "DK1"],
+    ["start;EUR/MWh;BZN|IT-North", "", "IT-North"],
+    ["start;Day Ahead Auktion (CH) EUR/MWh", "", "CH"],
+    ["start;Deutschland/Luxemburg [€/MWh]", "", "DE-LU"],
+    ["start;Sweden 4 [€/MWh]", "", "SE4"],
+  ];
+  for (const [header, more, zone] of cases) {
+    const refusal = (await read([header, ...rows(more)], { zones: ["AT"] })).join();
+    assert.match(refusal, `the zone ${zone.toUpperCase()}, but the street follows AT`);
+    for (const zones of [[zone], []]) assert.equal(await read([header, ...rows(more)], { zones }), TWO);
+  }
+  const both = ["start;EUR/MWh;Area", ...rows("9;BZN|DE-LU"), ...rows(";BZN|AT")];
+  assert.equal(await read(both, { zones: ["AT"] }), TWO);
+  assert.equal(await read([HEADER, ...rows("")], { zones: ["AT"] }), TWO);
+});
+
 test("a day of 100 quarter hours has its doubled hour first in summer time, in either order of rows", async () => {
   const rows = quarterHours("2027-10-31", HOURS.toSpliced(2, 0, 2));
   const prices = await read([HEADER, ...rows]);
@@ -254,7 +274,7 @@ test("names the cause and the line of what it cannot read", async () => {
     [rows("start;price", "106", "99"), /names no unit .* add --unit/],
     [
       rows("start;Sequence;EUR/MWh", "Sequence 2;106", "Sequence 2;99"),
-      /:2:1 .*"Sequence 2", which is another auction/,
+      /:2:1 .*"Sequence 2", which is not the European/,
     ],
     [rows("start;Wind [MWh]", "106", "99"), /names no unit/],
     [rows("start;EUR/kWh", "10,6", "9,9"), /about 10\.60 EUR\/kWh when read as EUR\/kWh/],
