@@ -53,7 +53,10 @@ export async function check(work: Work): Promise<Finding> {
   const { property, seed, fixed, only } = work;
   const streetSeed = Math.floor(seed / SEEDS_PER_STREET);
   const limit = property === "gain" ? LIMITS[streetSeed % LIMITS.length]! : null;
-  const street = limit === null ? streetOf(streetSeed, fixed) : limitedStreetOf(streetSeed, limit, fixed);
+  // An island curtails whenever energy is short, so its bills may differ from the twin's.
+  const mayBeIsland = property === "energy" || limit === "curtailment";
+  const given = { ...fixed, ...(!mayBeIsland && { mode: "grid-tied" as const }) };
+  const street = limit === null ? streetOf(streetSeed, given) : limitedStreetOf(streetSeed, limit, given);
   const incidents = INCIDENTS[property](street, seed).filter((_, place) => only?.includes(place) ?? true);
   const outcome = await simulate(street, incidents);
 
