@@ -1,10 +1,15 @@
 /** Connects a running agent to Prometheus, Home Assistant and notifications. Their code is loaded on demand. */
 import { resolve } from "node:path";
+import { setImmediate } from "node:timers/promises";
+import type { CountedBlocks } from "../adapters/homeAssistant/moneyCounter.ts";
 import type { GatewayMetrics } from "../adapters/metrics/gatewayMetrics.ts";
 import { keepHealthFile } from "../adapters/systemd/healthFile.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { MQTT_SENSORS_FILE } from "../config/stored/seriesFiles.ts";
 import { intervalStartMs } from "../core/metering/interval.ts";
+import { FinalBlocks, type FinalSource } from "../history/finalBlocks.ts";
+import { differenceFiles } from "../history/totals/differenceFiles.ts";
+import { TotalsError } from "../history/totals/totalsError.ts";
 import type { Expose } from "../ports/metrics.ts";
 import type { AgentModules } from "../services/agentModules.ts";
 import type { Closers } from "../services/base/closers.ts";
@@ -16,7 +21,7 @@ const MISSED_SAMPLES = 3;
 /** A generator that charges a battery can exceed the connection's rating, so a register may count this much faster. */
 const RATING_MARGIN = 4;
 
-export type Watched = Pick<AgentModules, "clock" | "logger" | "self"> & {
+export type Watched = Pick<AgentModules, "clock" | "context" | "logger" | "self"> & {
   readonly agent: StartedAgent;
   readonly metrics: GatewayMetrics;
 };
@@ -56,12 +61,27 @@ function noteCommits({ agent: { view, ledger }, metrics, clock }: Watched): () =
   });
 }
 
+/** Differences that the agent has not stored yet are computed in small steps, so that no block has to wait. */
+function countedBlocks(dataDirectory: string, { agent: { view }, context }: Watched): CountedBlocks {
+  const finalBlocks = new FinalBlocks(context);
+  const source: FinalSource = {
+    block: (at) => view.block(at),
+    base: async () => (await view.status()).ledger.base,
+    stateAfter: (at) => view.history.stateAfter(at),
+    unreadable: (at) => new TotalsError("TOTALS_SOURCE", { height: at }),
+    differences: differenceFiles(dataDirectory),
+    pace: () => setImmediate(),
+  };
+  return { block: source.block, complete: (block) => finalBlocks.complete(block, source) };
+}
+
 async function startHomeAssistant(
   { mqtt, name, dataDirectory, profile }: Config,
-  { agent, logger, self }: Watched,
+  watched: Watched,
   closers: Closers,
 ): Promise<void> {
   if (mqtt === undefined) return;
+  const { agent, logger, self } = watched;
   const { HomeAssistant } = await import("../adapters/homeAssistant/homeAssistant.ts");
   const { MoneyCounter } = await import("../adapters/homeAssistant/moneyCounter.ts");
   const { EnergySensors } = await import("../adapters/homeAssistant/energySensors.ts");
@@ -70,7 +90,8 @@ async function startHomeAssistant(
   const files = { passwordFile: inData(mqtt.passwordFile), caFile: inData(mqtt.caFile) };
   const maxAgeSeconds = MISSED_SAMPLES * (profile.everySeconds || intervalMs / 1000);
   const options = { ...mqtt, ...files, id: `${microgridId}_${name}`, maxAgeSeconds };
-  const counter = new MoneyCounter(resolve(dataDirectory, "mqtt-totals.json"), self.id, agent.view);
+  const blocks = countedBlocks(dataDirectory, watched);
+  const counter = new MoneyCounter(resolve(dataDirectory, "mqtt-totals.json"), self.id, blocks);
   const ratingW = Math.max(
     ...agent.ledger.next.roster.members.map(({ connectionRatingW }) => connectionRatingW),
   );

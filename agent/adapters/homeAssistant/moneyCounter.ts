@@ -10,9 +10,10 @@ import type { AgentView } from "../../api/agentView.ts";
 import type { StatusView } from "../../api/status.ts";
 import type { TariffView } from "../../api/tariff.ts";
 import { Turns } from "../../base/turns.ts";
-import { readBlock } from "../../core/ledger/blocks/block.ts";
+import { type Block, readBlock } from "../../core/ledger/blocks/block.ts";
+import { type FinalBlock, finalLines } from "../../core/ledger/reports/difference.ts";
 import { periodMoney } from "../../core/ledger/reports/periodMoney.ts";
-import { type StatementLine, statementLines } from "../../core/ledger/reports/statementLine.ts";
+import type { StatementLine } from "../../core/ledger/reports/statementLine.ts";
 import { addLine, openSums } from "../../core/ledger/reports/statementSums.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { height, microCoins } from "../../core/units.ts";
@@ -46,6 +47,9 @@ export type MoneyTotals = {
   exportedWh: bigint;
 };
 
+/** The ledger's blocks. `complete` adds the differences of the final settlement to one. */
+export type CountedBlocks = Pick<AgentView, "block"> & { complete(block: Block): Promise<FinalBlock> };
+
 /** The contents of the file. `isOpen` means that later totals may have been reported. */
 type Stored = { readonly totals: MoneyTotals; readonly isOpen: boolean };
 
@@ -53,7 +57,7 @@ type Stored = { readonly totals: MoneyTotals; readonly isOpen: boolean };
 export class MoneyCounter {
   readonly #path: string;
   readonly #keys: ReadonlySet<MemberId>;
-  readonly #view: Pick<AgentView, "block">;
+  readonly #view: CountedBlocks;
   readonly #writes = new Turns();
   #totals: MoneyTotals | null;
   #stored: Stored | null;
@@ -63,7 +67,7 @@ export class MoneyCounter {
   /** The totals that the broker has retained, until an update has compared them with the file. */
   #recalled: MoneyTotals | null = null;
 
-  constructor(path: string, self: MemberId, view: Pick<AgentView, "block">) {
+  constructor(path: string, self: MemberId, view: CountedBlocks) {
     this.#path = path;
     this.#keys = new Set([self]);
     this.#view = view;
@@ -95,7 +99,8 @@ export class MoneyCounter {
     for (let at = first; at <= Math.min(head, first + MAX_BLOCKS - 1); at += 1) {
       const stored = await this.#view.block(height(at));
       const read = stored && readBlock(stored.block);
-      const lines = read?.kind === "accept" ? statementLines(read.value, this.#keys) : [];
+      const lines =
+        read?.kind === "accept" ? finalLines(await this.#view.complete(read.value), this.#keys) : [];
       // A restored gateway catches up on intervals that its former counter has already reported.
       add(
         totals,

@@ -42,6 +42,7 @@ export async function ownBalance(
     changeSinceBill,
     payments,
     communityTimes: await communityPeriods(states),
+    differencesFrom: async (from) => (await past.sums({ from, to: OPEN_END })).differences,
     tradedIn: async ({ from, to }) => {
       const { coins } = await past.sums({ from, to: to < ledger.end ? to : OPEN_END });
       return sumOfKinds([...coins].filter(([kind]) => !isTransfer(kind)));

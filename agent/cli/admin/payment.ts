@@ -7,7 +7,7 @@ import { readHouseholds } from "../../app/accounts/street/households.ts";
 import { householdOf, isStreet, readStreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
 import { checkTypedPayment, type SignedPayment } from "../../app/accounts/street/typedPayment.ts";
 import { ledgerOf } from "../../app/admin/signingStreet.ts";
-import { usageError } from "../../app/failures/appError.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { headState } from "../../app/ledger/reader/states.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
@@ -97,7 +97,13 @@ async function checkedPostings(
   if (!(await isStreet(ledger, context))) return [];
 
   const street = await readStreetAccounts({ ledger, agent, context, dataDirectory, env, nowMs });
-  const postings = await checkTypedPayment(street, payment, flags.again === true);
+  const { isRepeated, postings } = await checkTypedPayment(street, payment);
+  if (isRepeated && flags.again !== true)
+    throw new AppError("SIGNING_REPEATED", {
+      why: "the account already has a payment of this amount on that day, or in the last days if the reason has no date",
+      fix: "if this is a second payment, add --again",
+    });
+
   return postings.map((content) => {
     const what = transactionText(
       content,

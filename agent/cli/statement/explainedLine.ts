@@ -76,6 +76,9 @@ function readingText(reading: ReadingProof): readonly string[] {
     `  reading from ${member}: ${energy}`,
     `           sequence ${sequence}, boot ${boot}, clock ${time}, signature ${reading.isSignatureValid ? "valid" : "NOT valid"}`,
     ...reading.meters.map(meterText),
+    ...(kind === "spanning"
+      ? ["           after a meter swap, the end value continues the old meter's count"]
+      : []),
     `           frames ${FRAMES[frames.verdict]}`,
     ...(framesHash === null ? [] : [`           SHA-256 ${framesHash}`]),
     ...frames.kept.flatMap(frameText).map((text) => `         ${text}`),

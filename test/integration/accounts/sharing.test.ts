@@ -270,6 +270,41 @@ test("a bill warns of late energy from the time as a community", () =>
     { ...PLAN, until: day(3), transactions: answered([2, "registered"], [6, "joint"]) },
   ));
 
+test("the dashboard and the treasurer count a late reading's differences once, with or without the bills", () =>
+  withTreasurer(
+    async ({ ok, bills, pay, owed, billed, directory }) => {
+      const drafts = await bills(`2 --from ${day(1)} --to ${day(3)} --draft`);
+      const { figures } = drafts[0]!;
+      assert.is.not(owed()[0], figures.dueCents, "the ledger has only its correction");
+      const assertOwed = async (received: readonly Bill[], paidCents = 0) => {
+        const { balance } = await dashboardOf(billed, directory, received).balance();
+        assert.is(Number(balance), paidCents * 10_000 - Number(figures.dueMicroCoins));
+        assert.match(
+          /^ *0002 .*/m.exec(await ok("street households"))?.[0] ?? "",
+          ` ${euros(figures.dueCents - paidCents)}`,
+        );
+      };
+      await assertOwed([]);
+
+      // The reading is settled on the second day, so the first day's bill lacks its differences.
+      const first = await bills(`2 --from ${day(1)} --to ${day(2)}`);
+      await assertOwed(first);
+      const both = [...first, ...(await bills(`2 --from ${day(2)} --to ${day(3)}`))];
+      await pay(dated(day(3), entryOf("0.10", transactionOf(first[0]?.terms?.reference ?? ""))));
+      await assertOwed(both, 10);
+      await assertOwed([], 10);
+    },
+    {
+      from: day(1),
+      until: day(3),
+      late: `${day(1)} 23:00`,
+      planted: {
+        [`dep2 ${hourAt(`${day(1)} 23:00`)}`]: [0, 2_000],
+        [`dep1 ${hourAt(`${day(1)} 23:00`)}`]: [5_000, 0],
+      },
+    },
+  ));
+
 /** Returns the queries of account 2's dashboard, whose gateway has received its own ones of these bills. */
 function dashboardOf(billed: BilledStreet, directory: string, issued: readonly Bill[]) {
   return dashboardQueries(

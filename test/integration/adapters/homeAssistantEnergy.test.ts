@@ -81,7 +81,10 @@ class Home {
     const options = { ...this.login, id: "a", discoveryPrefix: "ha", everySeconds: 1, maxAgeSeconds: 30 };
     await this.sample();
     const block = async (at: number) => ({ block: encodeBlock(this.street.blocks[at - 1]!) });
-    this.counter = new MoneyCounter(this.totalsFile, this.street.home("a").member.id, { block } as never);
+    this.counter = new MoneyCounter(this.totalsFile, this.street.home("a").member.id, {
+      block,
+      complete: async (one: unknown) => one,
+    } as never);
     const modules = { view: this.view, counter: this.counter, sensors, logger: eventLog() };
     this.client = new HomeAssistant(options, modules);
     await this.client.start();

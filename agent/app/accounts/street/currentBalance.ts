@@ -7,6 +7,7 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { totalOf } from "../../../base/totalOf.ts";
+import { postedBefore } from "../../../core/ledger/reports/offLedgerText.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import { ledgerClosing } from "../bills/lateChanges.ts";
@@ -28,13 +29,16 @@ export type AccountFacts = {
   readonly communityTimes: readonly Period[];
   /** Returns how much energy and fees changed the balance in a period. */
   tradedIn(period: Period): Promise<bigint>;
+  /** Returns the sum of the final settlement's differences from an interval on. The ledger's balance lacks them. */
+  differencesFrom(interval: number): Promise<bigint>;
 };
 
 /** `notDue` is the amount of the trades as a community that `balance` leaves out. */
 export type CurrentBalance = { readonly balance: bigint; readonly notDue: bigint };
 
 export async function currentBalance(facts: AccountFacts): Promise<CurrentBalance> {
-  const { billed, ledgerBalance, changeSinceBill, payments, communityTimes, tradedIn } = facts;
+  const { billed, ledgerBalance, changeSinceBill, payments, communityTimes, tradedIn, differencesFrom } =
+    facts;
   const postings = payments.filter(({ reason }) => isOffLedger({ text: reason }));
 
   // The bills have left out the earlier times. A gateway without bills learns of that from the newest posting.
@@ -42,10 +46,16 @@ export async function currentBalance(facts: AccountFacts): Promise<CurrentBalanc
   let notDue = 0n;
   for (const { from, to } of communityTimes.filter((time) => time.to > settledTo))
     notDue += await tradedIn({ from: intervalIndex(Math.max(from, billed?.to ?? 0)), to });
-  if (billed === null) return { balance: ledgerBalance - notDue, notDue };
+
+  // Without a bill, the postings are all that the gateway knows of the bills.
+  if (billed === null) {
+    const postedTo = Math.max(0, ...postings.map(({ reason, interval }) => postedBefore(reason) ?? interval));
+    return { balance: ledgerBalance + (await differencesFrom(postedTo)) - notDue, notDue };
+  }
 
   // A posting only repeats on the ledger what the bill's closing balance already includes.
-  const change = changeSinceBill ?? ledgerBalance + ledgerClosing(billed.bill);
+  const change =
+    changeSinceBill ?? ledgerBalance + ledgerClosing(billed.bill) + (await differencesFrom(billed.to));
   const sinceBill = change - totalOf(postings, ({ amount }) => amount) - notDue;
   return { balance: sinceBill - BigInt(billed.bill.figures.dueMicroCoins), notDue };
 }

@@ -2,17 +2,23 @@
 
 import { totalOf } from "../../../base/totalOf.ts";
 import { isAgentError } from "../../../core/errors.ts";
+import { snapshotAbove } from "../../../core/ledger/chain/snapshotPlan.ts";
+import type { Difference } from "../../../core/ledger/reports/difference.ts";
 import type { Dues } from "../../../core/ledger/reports/dues.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { changeOf } from "../../../core/ledger/reports/statementLine.ts";
 import { type IntervalIndex, intervalIndex } from "../../../core/units.ts";
+import { keptState } from "../../ledger/reader/states.ts";
 import type { IssuedSeries } from "../bills/issuedSeries.ts";
 import { byAccount } from "../books/accountRecords.ts";
 import { conversionSince } from "../books/offLedger.ts";
+import { mayHaveLateEnergy } from "../lateExcess.ts";
+import { billedBlocks } from "./billedBlocks.ts";
 import { currentBalance } from "./currentBalance.ts";
 import type { Household } from "./households.ts";
 import { allPayments } from "./paymentsArchive.ts";
 import { sumParts } from "./periodCharges.ts";
-import { balanceWithWaiting, type StreetAccounts } from "./streetAccounts.ts";
+import { balanceWithWaiting, openingState, type StreetAccounts } from "./streetAccounts.ts";
 import { movementOf } from "./streetPayments.ts";
 
 /**
@@ -27,12 +33,15 @@ export async function owedBalances(
 ): Promise<ReadonlyMap<string, bigint>> {
   const { households, ledger, settings } = street;
   const balances = new Map(households.map((one) => [one.account, balanceWithWaiting(street, one)]));
-  const known =
-    times.length + issued.entries.length > 0 ? await allPayments(street).catch(nullIfDamaged) : null;
+  const hasOnlyLedger =
+    times.length + issued.entries.length === 0 && !mayHaveLateEnergy(ledger.base, ledger.head);
+  const known = hasOnlyLedger ? null : await allPayments(street).catch(nullIfDamaged);
   if (known === null) return balances;
 
   const paymentsOf = byAccount(known.payments);
   const balanceAt = balanceReader(street);
+  const billedTo = ({ account, from }: Household) => issued.current(account).at(-1)?.to ?? from;
+  const differences = await differencesSince(street, Math.min(...households.map(billedTo)), times);
   for (const household of households) {
     const entry = issued.current(household.account).at(-1);
     const bill = entry && (await issued.load(entry));
@@ -57,10 +66,43 @@ export async function owedBalances(
       payments,
       communityTimes: times,
       tradedIn,
+      differencesFrom: async (from) =>
+        totalOf(
+          differences.filter(({ member, booked }) => household.keys.has(member) && booked >= from),
+          changeOf,
+        ),
     });
     balances.set(household.account, balance);
   }
   return balances;
+}
+
+/**
+ * Returns the differences from an interval on that a bill will include. It reads only the blocks between those
+ * snapshots whose states show that late energy was settled.
+ */
+async function differencesSince(
+  street: StreetAccounts,
+  from: number,
+  communityTimes: readonly Period[],
+): Promise<readonly Difference[]> {
+  const { ledger } = street;
+  const differences: Difference[] = [];
+  let state = await openingState(ledger, from);
+  if (!mayHaveLateEnergy(state, ledger.head)) return differences;
+
+  const blocks = await billedBlocks(street);
+  const isBilled = ({ booked }: Difference) =>
+    booked >= blocks.since && !communityTimes.some((time) => time.from <= booked && booked < time.to);
+  while (state.height < ledger.head.height) {
+    const at = snapshotAbove(state.height);
+    const next = (at < ledger.head.height ? await keptState(ledger, at) : null) ?? ledger.head;
+    if (mayHaveLateEnergy(state, next))
+      for await (const { final } of blocks.after(state, next.nextInterval))
+        differences.push(...(final?.differences.filter(isBilled) ?? []));
+    state = next;
+  }
+  return differences;
 }
 
 /** The list of accounts must open although the archive of payments is damaged. Its screen reports the damage. */

@@ -7,7 +7,7 @@
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import { laterDate } from "../../../input/calendar.ts";
-import { AppError, usageError } from "../../failures/appError.ts";
+import { usageError } from "../../failures/appError.ts";
 import { issuedSeries } from "../bills/issuedSeries.ts";
 import { NEARBY_DAYS } from "../payments/paymentHistory.ts";
 import { checkPayment } from "../payments/planPayment.ts";
@@ -18,21 +18,26 @@ import { whyNotCurrent } from "./treasurer.ts";
 
 export type SignedPayment = Extract<TransactionContent, { kind: "payment" }>;
 
+export type TypedPaymentCheck = {
+  /** True if the account already has this payment. */
+  readonly isRepeated: boolean;
+  /** What the bills have charged outside the ledger, which is posted with the payment. */
+  readonly postings: readonly TransactionContent[];
+};
+
 /**
- * Applies the checks of every entered payment, and returns the postings that go to the ledger with it.
+ * Applies the checks of every entered payment.
  *
- * @param mayRepeat true if the user has said that an equal payment is a second one
- * @throws AppError `SIGNING_REPEATED`, `CLI_USAGE`
+ * @throws AppError `CLI_USAGE` if the reason begins with a date outside the accounts
  */
 export async function checkTypedPayment(
   street: StreetAccounts,
   { account: member, amount, reason, booksBack }: SignedPayment,
-  mayRepeat: boolean,
-): Promise<readonly TransactionContent[]> {
+): Promise<TypedPaymentCheck> {
   const { modules, genesis, settings } = street;
   const account = street.households.find(({ keys }) => keys.has(member as MemberId))?.account;
   // The ledger itself refuses a payment for an account that it does not have.
-  if (account === undefined) return [];
+  if (account === undefined) return { isRepeated: false, postings: [] };
 
   const issued = issuedSeries(modules.dataDirectory, street.issued, genesis.intervalMs);
   const terms = await streetImportTerms(street, issued, modules.nowMs());
@@ -50,13 +55,10 @@ export async function checkTypedPayment(
   if (!("value" in checked)) throw usageError(checked.message, checked.fix);
 
   // The ledger itself reverses a payment only once.
-  if (checked.value.repeats > 0 && booksBack === null && !mayRepeat)
-    throw new AppError("SIGNING_REPEATED", {
-      why: `account ${account} already has a payment of this amount on or shortly before ${date}`,
-      fix: "if this is a second payment, add --again",
-    });
+  const isRepeated = checked.value.repeats > 0 && booksBack === null;
 
   // Only the treasurer's gateway knows the newest bills.
   const isCurrent = (await whyNotCurrent(street)) === null;
-  return isCurrent ? (terms.unposted ?? []).map((one) => offLedgerContent(street, one)) : [];
+  const unposted = isCurrent ? (terms.unposted ?? []) : [];
+  return { isRepeated, postings: unposted.map((one) => offLedgerContent(street, one)) };
 }

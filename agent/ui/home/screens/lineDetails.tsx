@@ -44,7 +44,7 @@ export function LineDetails({ live, route: [reference = ""] }: ScreenProps): VNo
                 <Calculation line={proof.line} />
                 {proof.line.late && <LateReasons late={proof.line.late} />}
                 {proof.line.cause && <DifferenceReason cause={proof.line.cause} />}
-                {proof.meters.length > 0 && <Readings meters={proof.meters} />}
+                {proof.meters.length > 0 && <Readings {...proof} />}
               </div>
               <div class="stack">
                 {proof.line.cause ? <Derivation line={proof.line} /> : <Verification proof={proof} />}
@@ -85,15 +85,16 @@ function Calculation({ line }: { readonly line: LineView }): VNode {
   );
 }
 
-function Readings({ meters }: Pick<ProofView, "meters">): VNode {
+function Readings({ meters, line }: Pick<ProofView, "meters" | "line">): VNode {
   const { why, counters } = laterTexts;
+
+  // After a replacement, a catch-up reading continues the old meter's count, so no display has shown its closing value.
+  const isCatchUp = line.late?.cause === "gap";
   const tables = meters.flatMap(({ role, startWh, endWh }) =>
     endWh.map((end, register) => {
       const start = startWh[register] ?? 0;
-      const rows: ValueRow[] = [
-        [why.end, kwh(end)],
-        [why.start, kwh(start)],
-      ];
+      const opening: ValueRow = [why.start, kwh(start)];
+      const rows: ValueRow[] = isCatchUp ? [opening] : [[why.end, kwh(end)], opening];
       return (
         <Values rows={rows} sum={[counters[register === 0 ? role : "export"] ?? role, kwh(end - start)]} />
       );
@@ -102,7 +103,7 @@ function Readings({ meters }: Pick<ProofView, "meters">): VNode {
   return (
     <Section title={why.meters}>
       {tables}
-      <p class="quiet">{why.compare}</p>
+      <p class="quiet">{isCatchUp ? why.catchUp : why.compare}</p>
     </Section>
   );
 }

@@ -39,6 +39,7 @@ export const deLater: LaterTexts = {
     start: "Zählerstand zu Beginn",
     end: "Zählerstand am Ende",
     compare: "Sie können diese Stände mit Ihren Zählern vergleichen, die inzwischen weitergezählt haben.",
+    catchUp: "Der Strom wurde von diesen Zählerständen bis zum Ende der Lücke gezählt. Wurde in dieser Zeit ein Zähler getauscht, sind der alte und der neue Zähler enthalten.",
     proof: "Nachweis",
     proofText: "Messwerte und Buchungen sind digital signiert, sodass jede nachträgliche Änderung erkennbar ist. Sie können das auf diesem Gerät prüfen.",
     check: "Buchung prüfen",

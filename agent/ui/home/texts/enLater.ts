@@ -38,6 +38,7 @@ export const enLater = {
     start: "Opening meter reading",
     end: "Closing meter reading",
     compare: "You can compare these with your meters’ displays, which will have advanced since then.",
+    catchUp: "The energy was counted from these opening readings to the end of the gap. If a meter was replaced in that time, it includes both the old and the new meter.",
     proof: "Proof",
     proofText: "Readings and ledger entries are digitally signed, so any later change can be detected. You can verify them on this device.",
     check: "Verify entry",

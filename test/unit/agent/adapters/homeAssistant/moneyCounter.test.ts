@@ -46,6 +46,24 @@ test("cost and compensation include the home's own supplier, at 0.20, 0.32 and 0
     assert.match(await readFile(join(directory, "b"), "utf8"), '"importedWh":"400","exportedWh":"0"');
   }));
 
+test("a difference of the final settlement changes the total of its kind, also downwards", () =>
+  withTemporaryDirectory(async (directory) => {
+    const line = { member: street.home("b").member.id, given: 0n, fee: 0n, carbon: 0n };
+    const differences = [
+      { ...line, kind: "bought", received: 50n, amount: -10_000n },
+      { ...line, kind: "supplier-bought", received: -50n, amount: 0n, direct: 16_000n },
+    ];
+    const complete = async (block) => {
+      const booked = block.header.from;
+      return { ...block, final: { differences: differences.map((one) => ({ ...one, booked })) } };
+    };
+    const buyer = counterOf(directory, "b", street, complete);
+    await buyer(0);
+    assert.equal((await buyer(1))?.slice(0, 2), [84_000n + 10_000n - 16_000n, 0n]);
+    await buyer.stop();
+    assert.match(await readFile(join(directory, "b"), "utf8"), '"importedWh":"300","exportedWh":"0"');
+  }));
+
 for (const [sharing, totals] of [
   ["registered", [88_000n, 0n, 8_000n, 0]],
   ["unregistered", [96_000n, 0n, 0n, 0]],
@@ -139,13 +157,13 @@ type Situation = {
 };
 
 /** Starts a counter. Its updates return the three totals, and after how many intervals the count began. */
-function counterOf(directory: string, name = "b", source = street) {
+function counterOf(directory: string, name = "b", source = street, complete = async (one) => one) {
   let pruned = 0;
   const block = async (at: number) =>
     at < pruned || at > source.blocks.length
       ? null
       : ({ block: encodeBlock(source.blocks[at - 1]!) } as StoredBlock);
-  const counter = new MoneyCounter(join(directory, name), source.home(name).member.id, { block });
+  const counter = new MoneyCounter(join(directory, name), source.home(name).member.id, { block, complete });
   const update = async (height: number, situation: Situation = {}) => {
     const { base = 0, behindBy = 0, after = height, clock = "synchronised", currency = "EUR" } = situation;
     pruned = base;
