@@ -72,6 +72,17 @@ async function bankFile(name: string, rows: readonly string[]): Promise<string> 
   return join(root, name);
 }
 
+/** Returns the first hour of 30 March up to which that day's bills have a cent of rounding. */
+async function firstRoundedHour(): Promise<number> {
+  for (let hour = 1; hour < 10; hour += 1) {
+    const drafts = await bills("--draft", "--from", "2026-03-30", "--to", `2026-03-30 0${hour}:00`);
+    if (drafts.some(({ bill }) => bill.figures.balanceRoundingCents !== undefined)) return hour;
+  }
+  throw new Error("no period has a cent of rounding");
+}
+const roundedHour = await firstRoundedHour();
+const roundedUntil = `2026-03-30 0${roundedHour}:00`;
+
 test("the bills of any period equal the ledger, and a household's bill is the same alone", async () => {
   const agent = agentClient(join(root, "a", "agent.sock"));
   const at = (hour: number) =>
@@ -92,7 +103,7 @@ test("the bills of any period equal the ledger, and a household's bill is the sa
       assert.equal(alone.bills[0]?.bill.figures, one.figures);
     },
   );
-  await fc.assert(property, { seed: SEED, numRuns: 10, examples: [1, 2, 3].map((to) => [[0, to]]) });
+  await fc.assert(property, { seed: SEED, numRuns: 10, examples: [[[0, roundedHour]], [[40, 23]]] });
   assert.ok(adjusted > 0);
 });
 
@@ -101,7 +112,7 @@ test("a cent of rounding is shown, exported, confirmed by a neighbour and kept b
   const out = join(root, "c", "out");
   const runThird = await street.serve(data, "dep3");
   await writeFile(join(data, "bill.yaml"), "issuer: Test Street Association\n");
-  const period = ["--from", "2026-03-30", "--to", "2026-03-30 02:00", "--yes", "--json", "--out", out];
+  const period = ["--from", "2026-03-30", "--to", roundedUntil, "--yes", "--json", "--out", out];
   const issue = async (...args: readonly string[]) =>
     ((await runThird(["bill", ...args, ...period])).json() as BillsView).bills.map(({ bill }) => bill);
   const drafts = await issue("--all", "--draft");
@@ -141,7 +152,9 @@ test("every household gets a bill that equals its balance, also after a move and
     issued.map(({ number }) => number),
     [1, 2, 3, 4, 5, 6, 7],
   );
-  const exact = issued.map(({ figures }) => BigInt(figures.dueMicroCoins));
+  const exact = issued.map(
+    (bill) => BigInt(bill.figures.dueMicroCoins) - BigInt(bill.offLedgerMicroCoins ?? 0),
+  );
   assert.equal(exact.map(String).sort(), owedNow().map(String).sort());
   for (const { figures, prices = [] } of issued) {
     assert.is(
@@ -222,10 +235,14 @@ test("an import settles every bill, and no gateway books it again", async () => 
   assert.is((await runSecond(["pay", first, ...AS_ADMIN])).exit, 0);
   await street.street.clock.advance(500);
   const done = await run(["pay", all, ...AS_ADMIN, "--json"]);
-  assert.is((done.json().sequences as number[]).length, 5, done.error);
-  for (const _ of [1, 2]) await street.nextBlock();
+  // The late reading has changed the amounts of three homes, which are posted with these five payments.
+  assert.is((done.json().sequences as number[]).length, 8, done.error);
+  for (const _ of [1, 2, 3]) await street.nextBlock();
   assert.equal((await runSecond(["pay", all, ...AS_ADMIN, "--json"])).json().sequences, []);
-  assert.equal(postedReasons(), Array(7).fill("2026-04-01"));
+  assert.equal(postedReasons(), [
+    ...Array(7).fill("2026-04-01"),
+    ...Array(3).fill(`Billed outside the ledger before interval ${hourAt("2026-04-01")}`),
+  ]);
   assert.ok(owedNow().every((owed) => owed >= -5_000n && owed < 5_000n));
   for (const kind of ["debits", "payouts"]) {
     const { batch, skipped } = (await run(["sepa", kind, "--json"])).json();

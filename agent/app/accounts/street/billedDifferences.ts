@@ -49,8 +49,8 @@ export async function addOpeningDifferences(
   for await (const { final } of blocks.after(state, Math.max(...unread.map(({ part }) => part.from))))
     for (const difference of final?.differences ?? []) {
       const { member, booked } = difference;
-      const own = unread.find(({ part }) => part.household.keys.has(member));
-      if (own !== undefined && own.since <= booked && booked < own.part.from) add(own, changeOf(difference));
+      for (const own of unread.filter(({ part }) => part.household.keys.has(member)))
+        if (own.since <= booked && booked < own.part.from) add(own, changeOf(difference));
     }
 }
 

@@ -179,7 +179,9 @@ async function drafts(
   ))
     sums.push(...(await sumParts(street, group[0], group)).sums);
 
-  await addOpeningDifferences(street, sums, [...issued.entries, ...parts]);
+  // Each household's share of the rounding depends on the opening balances of all of them.
+  const allSums = [...new Set([...sums, ...(inside?.whole.sums ?? [])])];
+  await addOpeningDifferences(street, allSums, [...issued.entries, ...parts]);
   const shares = new Map(inside && (await streetRoundingShares(street, issued, inside.whole)));
   const draftOf = await streetDrafter(street, nowMs, posted, answers, await pendingByEnd(street, sums));
   const bankDetails = await readBankDetails(street.modules.dataDirectory);
