@@ -11,6 +11,8 @@ const FILE_MODE = 0o600;
 const DIRECTORY_MODE = 0o700;
 /** Windows gives these errors while a program, such as a virus scanner, has one of a rename's files open. */
 const IN_USE: readonly unknown[] = ["EPERM", "EACCES", "EBUSY"];
+/** A file system without permissions, such as the FAT of an SD card, may give these errors for `chmod`. */
+const NO_PERMISSIONS: readonly unknown[] = ["EPERM", "ENOTSUP", "ENOSYS"];
 /** The pauses between the attempts of such a rename. */
 const IN_USE_PAUSES_MS = [10, 20, 50, 100, 200, 500, 1_000, 1_000, 2_000];
 
@@ -135,7 +137,9 @@ async function writeTemporary(
   try {
     await file.writeFile(content);
     if (owner !== undefined) await file.chown(owner.uid, owner.gid);
-    await file.chmod(mode);
+    await file.chmod(mode).catch((error: NodeJS.ErrnoException) => {
+      if (!NO_PERMISSIONS.includes(error.code)) throw error;
+    });
     await file.sync();
   } catch (error) {
     // A full disk would otherwise collect one temporary file for each attempt.

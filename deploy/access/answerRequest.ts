@@ -1,11 +1,13 @@
 /** Carries out a request of the web UI, which has no privileges. A request can only list or remove access. */
+
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { OWN_KEYS, REMOVED_KEYS, updateKeyFiles } from "../../agent/adapters/systemd/updateKeyFiles.ts";
+import { syncDirectory } from "../../agent/files/durableFile.ts";
 import type { RemoteAccessRequest, RemoteAccessView } from "../../agent/ports/remoteAccess.ts";
-import { syncFolder, writeWhole } from "../bootPartition/durableFile.ts";
 import { isPreparedCard } from "../bootPartition/preparedCard.ts";
+import { writeWhole } from "../bootPartition/smallFiles.ts";
 import { retireCloudInit } from "./bootPartition.ts";
 import { listLogins, removeLogins } from "./logins.ts";
 
@@ -27,10 +29,10 @@ export async function answerRequest(
 
   if (request !== "list" && canRemoveLogins) {
     // cloud-init could otherwise create the account's password and keys again.
-    retireCloudInit(root);
+    await retireCloudInit(root);
     await removeLogins(root, nowMs);
   }
-  if (request === "remove-all") removeUpdateKeys(root);
+  if (request === "remove-all") await removeUpdateKeys(root);
 
   return {
     logins: await listLogins(root, nowMs),
@@ -39,10 +41,10 @@ export async function answerRequest(
   };
 }
 
-function removeUpdateKeys(root: string): void {
-  writeWhole(join(root, REMOVED_KEYS), REMOVED_NOTE, PUBLIC_MODE);
+async function removeUpdateKeys(root: string): Promise<void> {
+  await writeWhole(join(root, REMOVED_KEYS), REMOVED_NOTE, PUBLIC_MODE);
   for (const path of updateKeyFiles(root)) rmSync(path);
-  syncFolder(join(root, OWN_KEYS));
+  await syncDirectory(join(root, OWN_KEYS));
 
   // The gateway would otherwise call the installer's server every day, and report that it trusts no key.
   const where = root === "/" ? "--now" : `--root=${root}`;

@@ -4,11 +4,13 @@
  *
  * @source docs/reference/access.md, "The installer's access"
  */
+
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { syncFolder, textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
+import { syncDirectory } from "../../agent/files/durableFile.ts";
 import { eraseFile } from "../bootPartition/eraseFile.ts";
+import { textIfAny, writeWhole } from "../bootPartition/smallFiles.ts";
 import { sshKeys } from "../bootPartition/values.ts";
 
 const BOOT = "boot/firmware";
@@ -27,16 +29,16 @@ const MAX_KEY_FILE_BYTES = 65_536;
 const PUBLIC_MODE = 0o644;
 
 /** Turns cloud-init off, and erases the settings that it has applied. `root` is the folder that stands for `/`. */
-export function retireCloudInit(root: string): void {
+export async function retireCloudInit(root: string): Promise<void> {
   // If cloud-init ever took the card for a new one, it would create its default user and drop the network's settings.
-  writeWhole(join(root, CLOUD_INIT_DISABLED), "", PUBLIC_MODE);
+  await writeWhole(join(root, CLOUD_INIT_DISABLED), "", PUBLIC_MODE);
 
   const userData = join(root, BOOT, "user-data");
   if (existsSync(userData)) eraseFile(userData, USER_DATA_NOTE);
 }
 
 /** Lets the keys in `ssh-key.pub` log in as root, and writes the result beside that file. */
-export function takeSshKey(root: string): void {
+export async function takeSshKey(root: string): Promise<void> {
   const path = join(root, BOOT, NEW_KEY);
   if (!existsSync(path)) return;
 
@@ -44,12 +46,12 @@ export function takeSshKey(root: string): void {
   const keys = readKeys(path);
   if (typeof keys === "string") return report(`No key from ${NEW_KEY} was added, because ${keys}.`);
 
-  authorise(root, keys);
-  report(`The key from ${NEW_KEY} was added. Log in with it as root.`);
+  await authorise(root, keys);
+  await report(`The key from ${NEW_KEY} was added. Log in with it as root.`);
 
   // If the file stayed, the next start would undo the household's removal of this key.
   rmSync(path);
-  syncFolder(join(root, BOOT));
+  await syncDirectory(join(root, BOOT));
 }
 
 /** Returns the keys, or why the file is refused. */
@@ -66,12 +68,12 @@ function readKeys(path: string): readonly string[] | string {
 }
 
 /** The key is root's, because a removed account has no password left for sudo. */
-function authorise(root: string, keys: readonly string[]): void {
+async function authorise(root: string, keys: readonly string[]): Promise<void> {
   const folder = join(root, "root/.ssh");
   const path = join(folder, "authorized_keys");
   const known = (textIfAny(path) ?? "").split("\n").filter((line) => line !== "");
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  writeWhole(path, `${[...new Set([...known, ...keys])].join("\n")}\n`, 0o600);
+  await writeWhole(path, `${[...new Set([...known, ...keys])].join("\n")}\n`, 0o600);
 
   // Imager turns SSH on only if the installer has chosen it.
   const where = root === "/" ? ["--now", "--no-block"] : [`--root=${root}`];

@@ -3,14 +3,16 @@
  *
  * @source passwd(5), shadow(5), and sshd(8), "AUTHORIZED_KEYS FILE FORMAT"
  */
+
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { lstatSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { DAY_MS } from "../../agent/core/units.ts";
+import { syncDirectory } from "../../agent/files/durableFile.ts";
 import type { Login } from "../../agent/ports/remoteAccess.ts";
 import { asUser, type Owner } from "../bootPartition/asUser.ts";
-import { syncFolder, textIfAny } from "../bootPartition/durableFile.ts";
+import { textIfAny } from "../bootPartition/smallFiles.ts";
 
 /** sshd may be configured to read a file for each account from this folder. */
 const SSH_KEYS = "etc/ssh/authorized_keys.d";
@@ -46,7 +48,7 @@ export async function removeLogins(root: string, nowMs: number): Promise<void> {
         // A file that was made with sudo stays, but opens nothing once its account has expired.
         if (account.uid === 0) throw error;
       });
-    remove(join(root, SSH_KEYS, account.name));
+    await remove(join(root, SSH_KEYS, account.name));
 
     // An expired account is refused whatever else vouches for it. Root must not expire, because cron runs as root.
     const expiry = account.uid === 0 ? [] : ["--expiredate", "1"];
@@ -122,9 +124,9 @@ function exists(path: string): boolean {
   }
 }
 
-function remove(path: string): void {
+async function remove(path: string): Promise<void> {
   if (!exists(path)) return;
 
   rmSync(path, { recursive: true });
-  syncFolder(dirname(path));
+  await syncDirectory(dirname(path));
 }

@@ -15,7 +15,7 @@ await runProgram(async () => {
     throw usageError("unknown argument", USAGE);
 
   if (command === "card") {
-    retireCloudInit(root);
+    await retireCloudInit(root);
     return takeSshKey(root);
   }
 

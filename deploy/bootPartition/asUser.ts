@@ -3,7 +3,7 @@
  * cannot make root access other files.
  */
 import { join } from "node:path";
-import { textIfAny } from "./durableFile.ts";
+import { textIfAny } from "./smallFiles.ts";
 
 /** The ids of a user and its group. */
 export type Owner = { readonly uid: number; readonly gid: number };

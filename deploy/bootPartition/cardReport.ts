@@ -1,9 +1,9 @@
 /** The result of applying the boot partition's Wi-Fi settings during this boot. */
 import { join } from "node:path";
 import { CARD_REPORT } from "../wifi/storedFiles.ts";
-import { textIfAny } from "./durableFile.ts";
 import type { Refusal } from "./refusal.ts";
 import type { Applied } from "./settingResults.ts";
+import { textIfAny } from "./smallFiles.ts";
 
 /** The mount point of the boot partition, relative to the root of the file system. */
 export const BOOT = "boot/firmware";

@@ -1,6 +1,6 @@
 /** Erases a file of the boot partition that holds a secret, because any PC can read the SD card. */
 import { closeSync, fsyncSync, openSync, statSync, truncateSync, writeSync } from "node:fs";
-import { textIfAny } from "./durableFile.ts";
+import { textIfAny } from "./smallFiles.ts";
 
 /**
  * Replaces a file's content with a note in ASCII. It overwrites the file in place first, because a replaced or shortened

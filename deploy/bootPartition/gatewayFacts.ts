@@ -13,9 +13,9 @@ import { SHORT_CODE_BYTES, showShortCode } from "../../agent/core/membership/sho
 import { admittedAddresses } from "./admittedAddresses.ts";
 import { agentProblems } from "./agentProblems.ts";
 import { asUser, ownerIn } from "./asUser.ts";
-import { textIfAny } from "./durableFile.ts";
 import { readHousehold, STATE, USER } from "./household.ts";
 import type { Problem } from "./refusal.ts";
+import { textIfAny } from "./smallFiles.ts";
 import type { GatewayFacts } from "./statusText.ts";
 
 const UPDATE = "run/edso-update";

@@ -6,9 +6,9 @@ import { parseArgs } from "node:util";
 import { runProgram, usageError } from "../deployError.ts";
 import { preparedCardNetworkProblems } from "../wifi/problems.ts";
 import { BOOT, readCardReport } from "./cardReport.ts";
-import { writeWhole } from "./durableFile.ts";
 import { gatewayFacts, type NetworkState } from "./gatewayFacts.ts";
 import { networkFacts } from "./networkFacts.ts";
+import { writeWhole } from "./smallFiles.ts";
 import { statusPage, statusText } from "./statusText.ts";
 
 const USAGE = "status.js [--root DIR]";
@@ -41,8 +41,8 @@ async function writeStatus(root: string): Promise<void> {
     const text = statusText(readCardReport(root), facts);
     if (text === written) return;
 
-    writeWhole(join(root, BOOT, "status.txt"), text, MODE);
-    writeWhole(join(root, BOOT, "status.html"), statusPage(text, facts), MODE);
+    await writeWhole(join(root, BOOT, "status.txt"), text, MODE);
+    await writeWhole(join(root, BOOT, "status.html"), statusPage(text, facts), MODE);
     console.log(text.split("\r\n")[0]);
     written = text;
   }

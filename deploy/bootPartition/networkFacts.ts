@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
 import { HOTSPOT_ADDRESS } from "../../agent/core/installation/wifi.ts";
-import { textIfAny } from "./durableFile.ts";
+import { textIfAny } from "./smallFiles.ts";
 
 /** The state of the network. */
 export type NetworkFacts = {

@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readSource } from "../../agent/input/yamlSource.ts";
 import { parametersOf } from "../../firmware-config/edit/kernelParameters.ts";
-import { textIfAny } from "../bootPartition/durableFile.ts";
+import { textIfAny } from "../bootPartition/smallFiles.ts";
 import { DeployError } from "../deployError.ts";
 import { NETWORK_CONFIG, networksIn } from "../wifi/networkConfig.ts";
 

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { renderSVG, renderUnicodeCompact } from "uqr";
 import { HOTSPOT_PAGE, type Hotspot } from "../../agent/core/installation/wifi.ts";
-import { textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
+import { textIfAny, writeWhole } from "../bootPartition/smallFiles.ts";
 import { DeployError } from "../deployError.ts";
 
 /** The page's name in the installer's folder. */
@@ -49,7 +49,7 @@ export function labelText(label: Label): string {
  * @returns true if another card on the page has the same name
  * @throws DeployError `CARD_NOT_WRITTEN`
  */
-export function keepLabel(folder: string, label: Label, nowMs: number): boolean {
+export async function keepLabel(folder: string, label: Label, nowMs: number): Promise<boolean> {
   const path = join(folder, LABELS);
   try {
     const isNamesake = (line: string) => line.includes(`<br>${addressOf(label)}<br>`);
@@ -57,7 +57,7 @@ export function keepLabel(folder: string, label: Label, nowMs: number): boolean 
       .split("\n")
       .filter((line) => !(isNamesake(line) && line.includes(label.code)));
 
-    writeWhole(path, others.join("\n") + labelHtml(label, nowMs), PRIVATE);
+    await writeWhole(path, others.join("\n") + labelHtml(label, nowMs), PRIVATE);
     return others.some(isNamesake);
   } catch (error) {
     const next = "correct that, and repeat the command; the card is prepared and keeps its code";

@@ -16,8 +16,8 @@ const OPTIONS = { board: { type: "string", multiple: true }, folder: { type: "st
 await runProgram(async () => {
   const { drive, folder, boards } = argumentsOf(process.argv.slice(2));
   const deb = await readCardPackage(folder);
-  const card = prepareCard(drive, deb, boards);
-  const isNameTaken = keepLabel(folder, card, Date.now());
+  const card = await prepareCard(drive, deb, boards);
+  const isNameTaken = await keepLabel(folder, card, Date.now());
   console.log(summaryOf(card, deb, folder));
   for (const warning of card.warnings) console.error(warning);
   if (isExampleUrl(deb.updateUrl ?? ""))

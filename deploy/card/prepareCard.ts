@@ -9,7 +9,7 @@ import {
   shortCodeOf,
   showShortCode,
 } from "../../agent/core/membership/shortCode.ts";
-import { writeWhole } from "../bootPartition/durableFile.ts";
+import { writeWhole } from "../bootPartition/smallFiles.ts";
 import { sourceText } from "../deb/sourceText.ts";
 import { DeployError } from "../deployError.ts";
 import type { CardPackage } from "../installer/installerFolder.ts";
@@ -50,14 +50,18 @@ type Secrets = Pick<PreparedCard, "code" | "hotspot">;
  * @param boardNames the boards that the gateway has; if it is empty, the card keeps those that it has
  * @throws DeployError `CARD_UNSUITABLE`, `CARD_IN_USE`, `CARD_BOARD`, `CARD_NOT_WRITTEN`
  */
-export function prepareCard(path: string, deb: CardPackage, boardNames: readonly string[]): PreparedCard {
+export async function prepareCard(
+  path: string,
+  deb: CardPackage,
+  boardNames: readonly string[],
+): Promise<PreparedCard> {
   const card = readImagerCard(path);
   refuseForeignHook(path);
   const settings = bootSettings(card, boardNames);
   const secrets = secretsOf(card);
   try {
     requireSpace(path, deb);
-    writeCard(card, deb, settings, secrets);
+    await writeCard(card, deb, settings, secrets);
   } catch (error) {
     if (error instanceof DeployError) throw error;
     const next = "check the card's write protection, insert the card again, and repeat the command";
@@ -97,32 +101,37 @@ function requireSpace(path: string, deb: CardPackage): void {
 }
 
 /** Nothing is installed before the script and the hook exist, and the script checks the package against the settings. */
-function writeCard(card: ImagerCard, deb: CardPackage, boot: BootSettings, { code, hotspot }: Secrets): void {
+async function writeCard(
+  card: ImagerCard,
+  deb: CardPackage,
+  boot: BootSettings,
+  { code, hotspot }: Secrets,
+): Promise<void> {
   const { path, hostName, correctedUserData } = card;
   const { config, cmdline, boards } = boot;
   const write = (name: string, content: string | Buffer) => writeWhole(join(path, name), content, MODE);
-  write("status.txt", UNFINISHED);
+  await write("status.txt", UNFINISHED);
 
   const own = `name=${hostName}\nrtc=${rtcOf(boards)?.id ?? ""}\n`;
-  write(
+  await write(
     SETTINGS,
     `sha256=${deb.sha256}\ncode=${code}\nurl=${deb.updateUrl ?? ""}\n${own}hotspot=${hotspotLine(hotspot)}\n`,
   );
-  if (correctedUserData !== null) write("user-data", correctedUserData);
+  if (correctedUserData !== null) await write("user-data", correctedUserData);
 
   const bytes = readFileSync(deb.path);
   const target = join(path, PACKAGE);
   // The partition may have no space for two packages.
   if (existsSync(target) && !readFileSync(target).equals(bytes)) rmSync(target);
-  write(PACKAGE, bytes);
+  await write(PACKAGE, bytes);
 
   // config.txt records the consoles, so it must be written before they leave cmdline.txt.
-  write("config.txt", Buffer.from(config, "latin1"));
-  write("cmdline.txt", Buffer.from(cmdline, "latin1"));
+  await write("config.txt", Buffer.from(config, "latin1"));
+  await write("cmdline.txt", Buffer.from(cmdline, "latin1"));
 
-  write(SCRIPT, sourceText(join(import.meta.dirname, "files/install.sh")));
-  write(HOOK, sourceText(join(import.meta.dirname, "files", HOOK)));
-  write("status.txt", PREPARED);
+  await write(SCRIPT, sourceText(join(import.meta.dirname, "files/install.sh")));
+  await write(HOOK, sourceText(join(import.meta.dirname, "files", HOOK)));
+  await write("status.txt", PREPARED);
 }
 
 function notWritten(path: string, why: string, next: string, cause?: unknown): DeployError {

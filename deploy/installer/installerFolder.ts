@@ -4,7 +4,7 @@ import { readFile, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
-import { textIfAny } from "../bootPartition/durableFile.ts";
+import { textIfAny } from "../bootPartition/smallFiles.ts";
 import { DeployError } from "../deployError.ts";
 
 /** The folder that the installer's commands use without `--folder`. */

@@ -44,7 +44,7 @@ export async function observe(system: System): Promise<Devices> {
   const isOpen = isHotspotOpen(system, devices);
   const networks = isOpen && found.length === 0 ? readState(system.root).networks : found;
 
-  updateState(system.root, {
+  await updateState(system.root, {
     hasAdapter: adapter !== null,
     hasCable,
     joined,
@@ -72,7 +72,7 @@ export async function search(system: System): Promise<Devices> {
   if (adapter === null) return observe(system);
 
   if (!isRadioOn) {
-    updateState(system.root, { isRadioBorrowed: true });
+    await updateState(system.root, { isRadioBorrowed: true });
     await system.manager.turnRadio(true);
     await waitWhile(system, "unavailable");
   }

@@ -27,7 +27,7 @@ export async function answerRequest(
     return answer("accepted");
   }
 
-  updateState(system.root, { change: { name: request.name, outcome: "trying" } });
+  await updateState(system.root, { change: { name: request.name, outcome: "trying" } });
   answer("accepted");
   await system.manager.pause(ANSWER_SECONDS);
 

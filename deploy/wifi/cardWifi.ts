@@ -10,10 +10,10 @@ import { faultsOfFile, findCardFile } from "../bootPartition/cardFile.ts";
 import { BOOT, type Report } from "../bootPartition/cardReport.ts";
 import { MAX_CARD_BYTES, readCardSettings, type WifiSettings } from "../bootPartition/cardSettings.ts";
 import { readCardText } from "../bootPartition/cardText.ts";
-import { textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
 import { eraseFile } from "../bootPartition/eraseFile.ts";
 import type { Fault } from "../bootPartition/refusal.ts";
 import { SettingResults } from "../bootPartition/settingResults.ts";
+import { textIfAny, writeWhole } from "../bootPartition/smallFiles.ts";
 import { type System, search } from "./adapter.ts";
 import { newProfile, switchTo } from "./changeNetwork.ts";
 import { NETWORK_CONFIG, networksIn } from "./networkConfig.ts";
@@ -50,11 +50,13 @@ export async function applyCardWifi(system: System): Promise<void> {
   await work.guard(null, "edso.toml was not applied", () => takeSettingsFile(system, work, chosen));
 
   const report: Report = { applied: work.applied, refusals: work.refusals };
-  writeWhole(join(root, CARD_REPORT), JSON.stringify(report), READABLE);
+  await writeWhole(join(root, CARD_REPORT), JSON.stringify(report), READABLE);
 
   for (const { path, name } of chosen) {
-    updateState(root, { change: { name, outcome: "trying" } });
-    await switchTo(system, { path, name }, (hasWorked) => hasWorked && removeOtherProfiles(root, name, path));
+    await updateState(root, { change: { name, outcome: "trying" } });
+    await switchTo(system, { path, name }, async (hasWorked) => {
+      if (hasWorked) await removeOtherProfiles(root, name, path);
+    });
   }
 }
 
@@ -79,7 +81,7 @@ async function takeNetworkConfig(system: System, work: SettingResults): Promise<
 
     // The search turns the radio on, which is off on a card that Imager wrote without Wi-Fi.
     await search(system);
-    storeProfile(root, newProfile(root, choice), "fallback");
+    await storeProfile(root, newProfile(root, choice), "fallback");
     await manager.reload();
     work.applied.push({ line: null, what: `settings for Wi-Fi "${name}" from ${NETWORK_CONFIG}` });
   }
@@ -96,7 +98,10 @@ async function takeSettingsFile(
 ): Promise<undefined> {
   const { root } = system;
   const file = findCardFile(join(root, BOOT));
-  if (file === undefined) return void writeWhole(join(root, BOOT, "edso.toml"), FORM, READABLE);
+  if (file === undefined) {
+    await writeWhole(join(root, BOOT, "edso.toml"), FORM, READABLE);
+    return undefined;
+  }
 
   const { wifi, refusals } = readCardSettings(file.text);
   work.refusals.push(...faultsOfFile(file), ...refusals);
@@ -105,7 +110,7 @@ async function takeSettingsFile(
     const { ssid: name, password } = settings;
     await search(system);
     const profile = newProfile(root, { name, password });
-    chosen.push({ name, path: storeProfile(root, profile, "preferred") });
+    chosen.push({ name, path: await storeProfile(root, profile, "preferred") });
     await work.guard(null, "the country was not set", () => storeCountry(root, settings));
 
     eraseFile(join(root, BOOT, file.name), FORM);
@@ -114,7 +119,7 @@ async function takeSettingsFile(
 }
 
 /** The country decides the permitted channels, from the next start on. The kernel's command line takes precedence. */
-function storeCountry(root: string, { country }: WifiSettings): Fault | undefined {
+async function storeCountry(root: string, { country }: WifiSettings): Promise<Fault | undefined> {
   if (country === null) return undefined;
 
   const [parameter, set = country] =
@@ -122,7 +127,7 @@ function storeCountry(root: string, { country }: WifiSettings): Fault | undefine
   if (set !== country)
     return { code: "CARD_NOT_APPLIED", why: `cmdline.txt has ${parameter}`, next: `write ${country} there` };
 
-  writeWhole(join(root, COUNTRY_FILE), `options cfg80211 ieee80211_regdom=${country}\n`, READABLE);
+  await writeWhole(join(root, COUNTRY_FILE), `options cfg80211 ieee80211_regdom=${country}\n`, READABLE);
   return undefined;
 }
 

@@ -27,11 +27,12 @@ export function newProfile(root: string, choice: WifiChoice): NewProfile {
 export async function changeNetwork(system: System, choice: WifiChoice): Promise<void> {
   const { root } = system;
   const profile = newProfile(root, choice);
-  const path = writeTrial(root, profile);
+  const path = await writeTrial(root, profile);
 
-  await switchTo(system, { path, name: choice.name }, (hasWorked) => {
+  await switchTo(system, { path, name: choice.name }, async (hasWorked) => {
     // The stored profile has the trial's UUID, so NetworkManager keeps the connection.
-    if (hasWorked) removeOtherProfiles(root, choice.name, storeProfile(root, profile, "preferred"));
+    if (hasWorked)
+      await removeOtherProfiles(root, choice.name, await storeProfile(root, profile, "preferred"));
     rmSync(path);
   });
 }
@@ -44,7 +45,7 @@ export async function changeNetwork(system: System, choice: WifiChoice): Promise
 export async function switchTo(
   system: System,
   profile: { readonly path: string; readonly name: string },
-  conclude: (hasWorked: boolean) => void,
+  conclude: (hasWorked: boolean) => Promise<void>,
 ): Promise<void> {
   const { root, manager } = system;
   const { name } = profile;
@@ -52,21 +53,22 @@ export async function switchTo(
   await manager.reload();
 
   const cause = await connect(system, profile);
-  conclude(cause === null);
+  await conclude(cause === null);
   await manager.reload();
 
   if (cause === null) await closeHotspot(system);
   else await restore(system, before);
 
   await observe(system);
-  updateState(root, { change: { name, outcome: cause ?? "joined" } });
+  await updateState(root, { change: { name, outcome: cause ?? "joined" } });
   system.log(outcomeText(name, cause));
 }
 
 /** Ends a trial whose process has been killed. The caller holds the lock, so no trial is running. */
 export async function endInterruptedChange({ root, manager }: System): Promise<void> {
   const { change } = readState(root);
-  if (change?.outcome === "trying") updateState(root, { change: { ...change, outcome: "interrupted" } });
+  if (change?.outcome === "trying")
+    await updateState(root, { change: { ...change, outcome: "interrupted" } });
 
   if (!existsSync(join(root, TRIAL))) return;
   rmSync(join(root, TRIAL));

@@ -29,13 +29,13 @@ export async function checkWifi(system: System): Promise<boolean> {
   const before = await waitWhile(system, "joining", "addressing");
   if (before.adapter === null) return withoutRadio(root, "no-adapter");
   // The handover sheet needs the password long before the network opens.
-  ownHotspot(root);
+  await ownHotspot(root);
 
-  if (isHotspotOpen(system, before) && keepsHotspotOpen(system, before)) return false;
+  if (isHotspotOpen(system, before) && (await keepsHotspotOpen(system, before))) return false;
 
   // One radio cannot serve a network and join another.
   await closeHotspot(system);
-  if (!before.isRadioOn) withoutRadio(root, "radio-off");
+  if (!before.isRadioOn) await withoutRadio(root, "radio-off");
   else if (before.adapter.isAutomatic) await reconnect(system);
 
   const after = await observe(system);
@@ -54,13 +54,13 @@ function isOnline(system: System, devices: Devices): boolean {
   return devices.hasCable && knownProfiles(system.root).length === 0;
 }
 
-function withoutRadio(root: string, cause: "no-adapter" | "radio-off"): true {
+async function withoutRadio(root: string, cause: "no-adapter" | "radio-off"): Promise<true> {
   const [wanted] = knownProfiles(root);
-  updateState(root, { failure: wanted ? { name: wanted.name, cause } : null });
+  await updateState(root, { failure: wanted ? { name: wanted.name, cause } : null });
   return true;
 }
 
-function keepsHotspotOpen(system: System, devices: Devices): boolean {
+async function keepsHotspotOpen(system: System, devices: Devices): Promise<boolean> {
   const { root, manager } = system;
   if (isOnline(system, devices) || !existsSync(join(root, REQUEST_SOCKET))) return false;
   // A site that never has a network uses the hotspot for its dashboard and its clock.
@@ -68,7 +68,7 @@ function keepsHotspotOpen(system: System, devices: Devices): boolean {
   if (!hasVisitor(root, devices.adapter?.name ?? "")) return false;
 
   const visitedSinceSeconds = readState(root).visitedSinceSeconds ?? manager.uptimeSeconds();
-  updateState(root, { visitedSinceSeconds });
+  await updateState(root, { visitedSinceSeconds });
   return manager.uptimeSeconds() - visitedSinceSeconds < VISIT_SECONDS;
 }
 
@@ -94,13 +94,13 @@ async function reconnect(system: System): Promise<void> {
     failure ??= { name: profile.name, cause };
   }
 
-  updateState(system.root, { failure: failure ?? { name: preferred.name, cause: "not-found" } });
+  await updateState(system.root, { failure: failure ?? { name: preferred.name, cause: "not-found" } });
 }
 
 async function offerHotspot(system: System, { adapter, isRadioOn }: Devices): Promise<void> {
   const { root, manager } = system;
   const offlineSinceSeconds = readState(root).offlineSinceSeconds ?? manager.uptimeSeconds();
-  updateState(root, { offlineSinceSeconds });
+  await updateState(root, { offlineSinceSeconds });
   if (manager.uptimeSeconds() - offlineSinceSeconds < OFFLINE_SECONDS) return;
 
   // The hotspot is useless without the web UI, and an adapter that the owner has disconnected stays so.
@@ -116,5 +116,5 @@ async function offerHotspot(system: System, { adapter, isRadioOn }: Devices): Pr
 async function returnToNormal({ root, manager }: System): Promise<void> {
   removeHotspotSettings(root);
   if (readState(root).isRadioBorrowed && knownProfiles(root).length === 0) await manager.turnRadio(false);
-  updateState(root, { offlineSinceSeconds: null, isRadioBorrowed: false });
+  await updateState(root, { offlineSinceSeconds: null, isRadioBorrowed: false });
 }

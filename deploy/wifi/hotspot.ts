@@ -7,7 +7,7 @@ import {
   hotspotLine,
   readHotspot,
 } from "../../agent/core/installation/wifi.ts";
-import { textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
+import { textIfAny, writeWhole } from "../bootPartition/smallFiles.ts";
 import { observe, type System, waitWhile } from "./adapter.ts";
 import { newHotspot } from "./newHotspot.ts";
 import { HOTSPOT, writeHotspot } from "./profiles.ts";
@@ -21,13 +21,13 @@ const ANSWER_EVERY_NAME = `# This file exists while edso's own Wi-Fi network is 
 const ARP_COMPLETE = 0x2;
 
 /** Returns the stored name and password. A gateway whose card brought none chooses them now. */
-export function ownHotspot(root: string): Hotspot {
+export async function ownHotspot(root: string): Promise<Hotspot> {
   const path = join(root, HOTSPOT_SETTINGS);
   const stored = readHotspot(textIfAny(path) ?? "");
   if (stored !== null) return stored;
 
   const hotspot = newHotspot(textIfAny(join(root, "etc/hostname")) ?? "gateway");
-  writeWhole(path, `${hotspotLine(hotspot)}\n`, READABLE);
+  await writeWhole(path, `${hotspotLine(hotspot)}\n`, READABLE);
   return hotspot;
 }
 
@@ -36,13 +36,13 @@ export async function openHotspot(system: System, adapter: string): Promise<void
   const { root, manager } = system;
   const settings = join(root, NAME_SERVER_SETTINGS);
   // dnsmasq ignores a file whose name ends with a tilde.
-  writeWhole(settings, ANSWER_EVERY_NAME, READABLE, `${settings}~`);
-  const profile = writeHotspot(root, ownHotspot(root));
+  await writeWhole(settings, ANSWER_EVERY_NAME, READABLE, `${settings}~`);
+  const profile = await writeHotspot(root, await ownHotspot(root));
   await manager.reload();
 
   if (!(await manager.activate(profile, adapter)))
     system.log("The gateway's own Wi-Fi network did not open.");
-  updateState(root, { visitedSinceSeconds: null });
+  await updateState(root, { visitedSinceSeconds: null });
   await observe(system);
 }
 

@@ -4,9 +4,9 @@
  */
 import { join } from "node:path";
 import { HOTSPOT_PAGE, readHotspot, type WifiCause } from "../../agent/core/installation/wifi.ts";
-import { textIfAny } from "../bootPartition/durableFile.ts";
 import type { NetworkFacts } from "../bootPartition/networkFacts.ts";
 import type { Problem } from "../bootPartition/refusal.ts";
+import { textIfAny } from "../bootPartition/smallFiles.ts";
 import { knownProfiles, type Profile } from "./profiles.ts";
 import { HOTSPOT_SETTINGS, type KeptState, readState } from "./storedFiles.ts";
 

@@ -4,11 +4,13 @@
  *
  * @source nm-settings-keyfile(5), and GLib's syntax of key files
  */
+
 import { randomUUID } from "node:crypto";
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { HOTSPOT_ADDRESS, type Hotspot, type WifiChoice } from "../../agent/core/installation/wifi.ts";
-import { syncFolder, textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
+import { syncDirectory } from "../../agent/files/durableFile.ts";
+import { textIfAny, writeWhole } from "../bootPartition/smallFiles.ts";
 
 /** A network that the gateway joins by itself. */
 export type Profile = WifiChoice & {
@@ -67,12 +69,16 @@ export function networkNameAt(path: string): string | null {
 }
 
 /** Writes the profile for a trial, which NetworkManager never activates by itself. Returns its path. */
-export function writeTrial(root: string, profile: NewProfile): string {
+export async function writeTrial(root: string, profile: NewProfile): Promise<string> {
   return write(join(root, TRIAL), clientLines(profile, "autoconnect=false"));
 }
 
 /** Stores a network durably, as the first or the last choice. Returns the path of its profile. */
-export function storeProfile(root: string, profile: NewProfile, rank: "preferred" | "fallback"): string {
+export async function storeProfile(
+  root: string,
+  profile: NewProfile,
+  rank: "preferred" | "fallback",
+): Promise<string> {
   const highest = Math.max(0, ...knownProfiles(root).map(({ priority }) => priority));
   const priority = rank === "preferred" ? Math.min(highest + 1, MAX_PRIORITY) : -1;
 
@@ -81,17 +87,17 @@ export function storeProfile(root: string, profile: NewProfile, rank: "preferred
 }
 
 /** Removes the other stored profiles of a network, once the one at `kept` has been shown to work. */
-export function removeOtherProfiles(root: string, name: string, kept: string): void {
+export async function removeOtherProfiles(root: string, name: string, kept: string): Promise<void> {
   const folder = join(root, STORED);
   for (const profile of knownProfiles(root))
     if (profile.name === name && profile.path !== kept && dirname(profile.path) === folder)
       rmSync(profile.path);
 
-  syncFolder(folder);
+  await syncDirectory(folder);
 }
 
 /** Writes the profile of the gateway's own network, and returns its path. */
-export function writeHotspot(root: string, { name, password }: Hotspot): string {
+export async function writeHotspot(root: string, { name, password }: Hotspot): Promise<string> {
   return write(join(root, HOTSPOT), [
     ...["[connection]", "id=edso-hotspot", `uuid=${randomUUID()}`, "type=wifi", "autoconnect=false"],
     // Every country permits channel 6, and every phone and Raspberry Pi has it.
@@ -114,9 +120,9 @@ function clientLines({ name, password, uuid, isHidden, isWpa3Only }: NewProfile,
   ];
 }
 
-function write(path: string, lines: readonly string[]): string {
+async function write(path: string, lines: readonly string[]): Promise<string> {
   // NetworkManager would load an unfinished file below /etc, unless its name ends with a tilde.
-  writeWhole(path, `${lines.join("\n")}\n`, PRIVATE, `${path}~`);
+  await writeWhole(path, `${lines.join("\n")}\n`, PRIVATE, `${path}~`);
   return path;
 }
 

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { WifiState } from "../../agent/core/installation/wifi.ts";
-import { textIfAny, writeWhole } from "../bootPartition/durableFile.ts";
 import { isPreparedCard } from "../bootPartition/preparedCard.ts";
+import { textIfAny, writeWhole } from "../bootPartition/smallFiles.ts";
 
 /** This socket exists while the web UI can change the Wi-Fi. */
 export const REQUEST_SOCKET = "run/edso-wifi-request.sock";
@@ -52,6 +52,6 @@ export function readState(root: string): KeptState {
 }
 
 /** Changes some fields of the state. */
-export function updateState(root: string, changed: Partial<KeptState>): void {
-  writeWhole(join(root, STATE), JSON.stringify({ ...readState(root), ...changed }), READABLE);
+export async function updateState(root: string, changed: Partial<KeptState>): Promise<void> {
+  await writeWhole(join(root, STATE), JSON.stringify({ ...readState(root), ...changed }), READABLE);
 }

@@ -47,7 +47,7 @@ else {
     await world.put("/root/architecture", "arm64\n");
     writeImagerCard(system.path(BOOT));
     await withTemporaryDirectory(async (folder) => {
-      ({ code, hotspot } = prepareCard(system.path(BOOT), writeInstallerFolder(folder, deb, URL), []));
+      ({ code, hotspot } = await prepareCard(system.path(BOOT), writeInstallerFolder(folder, deb, URL), []));
     });
   });
   test.after(() => world.stop());
@@ -84,7 +84,7 @@ else {
       return parse(config).clock?.trust ?? "ntp";
     };
     await withTemporaryDirectory(async (folder) => {
-      prepareCard(system.path(BOOT), writeInstallerFolder(folder, deb, URL), ["rtc-ds3231"]);
+      await prepareCard(system.path(BOOT), writeInstallerFolder(folder, deb, URL), ["rtc-ds3231"]);
     });
     assert.is(trust(), "ntp");
     assert.is(await start(), 0, await status());

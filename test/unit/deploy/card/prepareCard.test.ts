@@ -48,9 +48,9 @@ function withCard(act) {
   });
 }
 
-function refusalOf(act) {
+async function refusalOf(act) {
   try {
-    act();
+    await act();
   } catch (error) {
     return `${error.code}: ${error.explanation.what}: ${error.explanation.why}`;
   }
@@ -58,11 +58,11 @@ function refusalOf(act) {
 }
 
 test("adds the package, its address and a code, and keeps Imager's settings byte for byte", () =>
-  withCard(({ prepare, read, deb }) => {
+  withCard(async ({ prepare, read, deb }) => {
     const kept = ["user-data", "meta-data", "network-config", "config.txt"];
     const before = kept.map(read);
     const cmdline = read("cmdline.txt");
-    const { hostName, code, wifiNames, hotspot } = prepare();
+    const { hostName, code, wifiNames, hotspot } = await prepare();
     assert.equal([hostName, wifiNames], ["oak-1", []]);
     assert.equal(kept.map(read), before);
     assert.is(read("cmdline.txt"), `${cmdline} cgroup_enable=memory`);
@@ -77,78 +77,79 @@ test("adds the package, its address and a code, and keeps Imager's settings byte
 
 test("quotes a host name that cloud-init would not read as text, once", async () => {
   for (const name of ["12", "012", "0x1F", "2027-01-04", "No", "on", "null"])
-    await withCard(({ prepare, edit, read }) => {
+    await withCard(async ({ prepare, edit, read }) => {
       edit("user-data", "oak-1", name);
       const expected = read("user-data").replace(`hostname: ${name}\n`, `hostname: "${name}"\n`);
-      assert.equal([prepare().hostName, read("user-data")], [name.toLowerCase(), expected]);
-      assert.equal([prepare().hostName, read("user-data")], [name.toLowerCase(), expected]);
+      assert.equal([(await prepare()).hostName, read("user-data")], [name.toLowerCase(), expected]);
+      assert.equal([(await prepare()).hostName, read("user-data")], [name.toLowerCase(), expected]);
       assert.is(parse(expected, { version: "1.1" }).hostname, name);
     });
 });
 
 test("warns of a card without SSH, until the file that turns it on is there", () =>
-  withCard(({ prepare, edit, write }) => {
-    assert.equal(prepare().warnings, []);
+  withCard(async ({ prepare, edit, write }) => {
+    assert.equal((await prepare()).warnings, []);
     edit("user-data", "  - [ systemctl", "  # - [ systemctl");
-    assert.match(prepare().warnings.join(), "SSH is off");
+    assert.match((await prepare()).warnings.join(), "SSH is off");
     write("ssh", "");
-    assert.equal(prepare().warnings, []);
+    assert.equal((await prepare()).warnings, []);
   }));
 
 test("tells the first start about a real-time clock for as long as the card has one", () =>
-  withCard(({ prepare, read }) => {
-    const rtcAfter = (...boards) => prepare(...boards) && /^rtc=(.*)$/m.exec(read("edso/settings"))[1];
+  withCard(async ({ prepare, read }) => {
+    const rtcAfter = async (...boards) =>
+      (await prepare(...boards)) && /^rtc=(.*)$/m.exec(read("edso/settings"))[1];
     assert.equal(
-      [rtcAfter("rtc-ds3231"), rtcAfter(), rtcAfter("rs485-can-hat")],
+      [await rtcAfter("rtc-ds3231"), await rtcAfter(), await rtcAfter("rs485-can-hat")],
       ["rtc-ds3231", "rtc-ds3231", ""],
     );
   }));
 
 test("two cards get different codes, and the same command twice changes nothing", () =>
-  withCard((first) =>
-    withCard((second) => {
-      const { code } = first.prepare("rs485-can-hat");
+  withCard(async (first) =>
+    withCard(async (second) => {
+      const { code } = await first.prepare("rs485-can-hat");
       const before = first.files();
-      assert.is(first.prepare("rs485-can-hat").code, code);
+      assert.is((await first.prepare("rs485-can-hat")).code, code);
       assert.equal(first.files(), before);
-      assert.is.not(second.prepare().code, code);
+      assert.is.not((await second.prepare()).code, code);
     }),
   ));
 
 test("a wrong board is corrected by naming the right one, and naming none keeps it", () =>
-  withCard(({ prepare, read }) => {
+  withCard(async ({ prepare, read }) => {
     const config = read("config.txt");
-    prepare("rs485-can-hat", "rtc-ds3231");
+    await prepare("rs485-can-hat", "rtc-ds3231");
     assert.match(read("config.txt"), /dtoverlay=disable-bt.*i2c-rtc,ds3231/s);
     assert.not.match(read("cmdline.txt"), "serial0");
-    prepare("2-ch-rs485-hat");
+    await prepare("2-ch-rs485-hat");
     assert.equal(
-      prepare().boards.map(({ id }) => id),
+      (await prepare()).boards.map(({ id }) => id),
       ["2-ch-rs485-hat"],
     );
     assert.not.match(read("config.txt"), /disable-bt|i2c-rtc/);
     assert.match(read("cmdline.txt"), /^console=serial0/);
-    prepare("usb-ftdi");
+    await prepare("usb-ftdi");
     assert.is(read("config.txt"), config);
   }));
 
 test("a card whose installation has failed gets a sound package, and keeps its code", () =>
-  withCard(({ prepare, edit, write, read }) => {
-    const { code } = prepare();
+  withCard(async ({ prepare, edit, write, read }) => {
+    const { code } = await prepare();
     edit("cmdline.txt", " resize", "");
     write("edso/edso.deb", "first pack");
-    assert.is(prepare().code, code);
+    assert.is((await prepare()).code, code);
     assert.is(read("edso/edso.deb"), "first package");
   }));
 
 test("a preparation that fails starts no installation, says so on the card, and can be repeated", () =>
-  withCard(({ prepare, path, read, remove, files }) => {
+  withCard(async ({ prepare, path, read, remove, files }) => {
     mkdirSync(join(path, "edso/edso.deb.new/in-the-way"), { recursive: true });
-    assert.match(refusalOf(prepare), /^CARD_NOT_WRITTEN/);
+    assert.match(await refusalOf(prepare), /^CARD_NOT_WRITTEN/);
     assert.match(read("status.txt"), "did not finish");
     assert.not.ok(files().some(([name]) => name === "vendor-data"));
     remove("edso/edso.deb.new");
-    prepare();
+    await prepare();
     assert.match(read("status.txt"), /^The card is prepared/);
   }));
 
@@ -180,7 +181,7 @@ const REFUSED = {
   "a system that has run": [started, /^CARD_IN_USE.*may hold a gateway/],
   "a gateway": [(card) => [started(card), card.write("status.html", "")], /^CARD_IN_USE.*already holds/],
   "a gateway and its former settings": [
-    (card) => [card.prepare(), card.write("status.html", "")],
+    async (card) => [await card.prepare(), card.write("status.html", "")],
     /^CARD_IN_USE/,
   ],
   "a gateway with another system": [
@@ -197,34 +198,28 @@ const REFUSED = {
 
 for (const [name, [change, expected]] of Object.entries(REFUSED))
   test(`a drive with ${name} is refused with the cause, and stays as it is`, () =>
-    withCard((card) => {
-      change(card);
+    withCard(async (card) => {
+      await change(card);
       const before = card.files();
-      assert.match(
-        refusalOf(() => card.prepare("rs485-can-hat")),
-        expected,
-      );
+      assert.match(await refusalOf(() => card.prepare("rs485-can-hat")), expected);
       assert.equal(card.files(), before);
     }));
 
 test("two HATs on one port are refused", () =>
-  withCard(({ prepare }) =>
-    assert.match(
-      refusalOf(() => prepare("rs485-can-hat", "rs422-rs485-hat")),
-      /^CARD_BOARD.*both use/,
-    ),
+  withCard(async ({ prepare }) =>
+    assert.match(await refusalOf(() => prepare("rs485-can-hat", "rs422-rs485-hat")), /^CARD_BOARD.*both use/),
   ));
 
 const WIFI = { wifiNames: [], hotspot: { name: "edso-oak-1", password: "abcd-efgh-jkmn" } };
 
 test("the label names Imager's Wi-Fi network as text, and has a password that no other card has", () =>
-  withCard((first) =>
-    withCard((second) => {
+  withCard(async (first) =>
+    withCard(async (second) => {
       const points = '{ "<b>Elm & Oak": { password: "a made-up phrase" }, "2024": {} }';
       first.write("network-config", `network:\n  wifis:\n    wlan0:\n      access-points: ${points}\n`);
-      const card = first.prepare();
+      const card = await first.prepare();
       const { password } = card.hotspot;
-      keepLabel(first.folder, card, 0);
+      await keepLabel(first.folder, card, 0);
 
       const page = readFileSync(join(first.folder, "labels.html"), "utf8");
       assert.match(page, 'Wi-Fi "2024" or "&lt;b>Elm &amp; Oak"');
@@ -232,19 +227,21 @@ test("the label names Imager's Wi-Fi network as text, and has a password that no
       assert.match(labelText(card), 'Network      Wi-Fi "2024" or "<b>Elm & Oak"');
       assert.not.match(page + labelText(card), "made-up phrase");
       assert.match(password, /^[a-z]{4}-[a-z]{4}-[a-z]{4}$/);
-      assert.is.not(second.prepare().hotspot.password, password);
+      assert.is.not((await second.prepare()).hotspot.password, password);
     }),
   ));
 
 test("the page has each label once, and a name that Imager has remembered is reported", () =>
-  withCard(({ folder }) => {
+  withCard(async ({ folder }) => {
     const labels = [
       ["oak-1", "AAAA-1111"],
       ["oak-1", "AAAA-1111"],
       ["big-oak-1", "BBBB-2222"],
       ["oak-1", "CCCC-3333"],
     ];
-    const taken = labels.map(([hostName, code]) => keepLabel(folder, { ...WIFI, hostName, code }, 0));
+    const taken = [];
+    for (const [hostName, code] of labels)
+      taken.push(await keepLabel(folder, { ...WIFI, hostName, code }, 0));
     assert.equal(taken, [false, false, false, true]);
     const path = join(folder, "labels.html");
     assert.equal(readFileSync(path, "utf8").match(/[A-C]{4}-\d{4}/g), [
@@ -258,24 +255,21 @@ test("the page has each label once, and a name that Imager has remembered is rep
   }));
 
 test("a page of labels or a record of builds that is far too large is refused unread", () =>
-  withCard(({ folder }) => {
+  withCard(async ({ folder }) => {
     for (const name of ["labels.html", "builds.json"]) {
       writeFileSync(join(folder, name), "");
       truncateSync(join(folder, name), 40 * 2 ** 20);
     }
     const label = { ...WIFI, hostName: "oak-1", code: "AAAA-1111" };
     assert.match(
-      refusalOf(() => keepLabel(folder, label, 0)),
+      await refusalOf(() => keepLabel(folder, label, 0)),
       /^CARD_NOT_WRITTEN: .* at most \d+ bytes$/,
     );
-    assert.match(
-      refusalOf(() => readRecord(folder)),
-      /^INSTALLER_FOLDER: .* at most \d+ bytes$/,
-    );
+    assert.match(await refusalOf(() => readRecord(folder)), /^INSTALLER_FOLDER: .* at most \d+ bytes$/);
   }));
 
 test("the command prints the label, and refuses a board that is unknown or that npm has kept", () =>
-  withCard(({ path, folder, read }) => {
+  withCard(async ({ path, folder, read }) => {
     const card = (words, env = {}) =>
       spawnSync(
         process.execPath,

@@ -1,17 +1,7 @@
-/** Writes small files atomically, so that after a power cut a file has either its old or its new contents. */
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+/** Reads and writes the small files of an SD card and of its system. */
+import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname } from "node:path";
+import { replaceAtomically, syncDirectory, syncFile } from "../../agent/files/durableFile.ts";
 
 /** The largest text is the installer's page of labels, which has about 10 kB for each card. */
 const MAX_TEXT_BYTES = 32 * 1024 * 1024;
@@ -38,35 +28,17 @@ export function textIfAny(path: string, maxBytes = MAX_TEXT_BYTES): string | und
  *
  * @param unfinished the file's path until it is complete
  */
-export function writeWhole(
+export async function writeWhole(
   path: string,
   content: string | Buffer,
   mode: number,
   unfinished = `${path}.new`,
-): void {
+): Promise<void> {
   if (existsSync(path) && readFileSync(path).equals(Buffer.from(content))) return;
   mkdirSync(dirname(path), { recursive: true });
-  rmSync(unfinished, { force: true });
-  const file = openSync(unfinished, "wx", mode);
-  try {
-    writeFileSync(file, content);
-    fsyncSync(file);
-    renameSync(unfinished, path);
-    // FAT keeps a file's size and first cluster in its directory entry, and writes them with the file.
-    fsyncSync(file);
-  } finally {
-    closeSync(file);
-  }
-  syncFolder(dirname(path));
-}
+  await replaceAtomically(path, content, { mode, temporary: unfinished });
 
-/** Flushes a folder's entries to disk. Windows cannot do that, and flushes them with each file. */
-export function syncFolder(path: string): void {
-  if (process.platform === "win32") return;
-  const folder = openSync(path, "r");
-  try {
-    fsyncSync(folder);
-  } finally {
-    closeSync(folder);
-  }
+  // FAT keeps a file's size and first cluster in its directory entry, and writes them with the file.
+  await syncFile(path);
+  await syncDirectory(dirname(path));
 }
