@@ -23,7 +23,8 @@ const EXEMPT = {
     /\/(bankEntries|billCsv|billStyle|billHtml|bookkeepingCsv|journalEntries|journalOf|postings|sepaXml|reportHtml)\.ts| (OFF_LEDGER_TEXT|REVERSAL_TEXT|BANK_CHARGES)$/,
   "are quoted as a mail server's reply": /\/smtpSession\.ts/,
   "are commands to type": /Command$/,
-  "reach only commands": /\/reasonText\.ts| (OPTION_ADVICE|UNGUARDED|columnLines|createCommunity|encodingLine|timeZoneFix)$/,
+  "reach only commands":
+    /\/reasonText\.ts| (OPTION_ADVICE|UNGUARDED|columnLines|createCommunity|encodingLine|timeZoneFix)$/,
   "are replaced by the text of their code":
     /\/(boundedFile|fileKind|numberTypo|oddCharacter|syntaxFault|yamlSource|takeOver|storedAccounts)\.ts| readPrice$/,
 };
