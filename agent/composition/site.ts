@@ -10,7 +10,14 @@ import { meteredMeter, type OpenedLine } from "./lines.ts";
 export function pointMetersOf(lines: readonly OpenedLine[], logger: Logger): readonly MeteringPointMeter[] {
   return lines.flatMap(({ config: { meters, port }, line }) =>
     meters.flatMap((meter) =>
-      meter.point === undefined ? [] : { ...meteredMeter({ line, meter }, logger), point: meter.point, port },
+      meter.point === undefined
+        ? []
+        : {
+            ...meteredMeter({ line, meter }, logger),
+            point: meter.point,
+            port,
+            ownSupplier: meter.ownSupplier,
+          },
     ),
   );
 }

@@ -12,6 +12,7 @@ import { TreasuryService } from "./records/treasury.ts";
 import { keepWaitingHandover } from "./records/waitingHandover.ts";
 import { RequestedRecovery } from "./recovery/requestedRecovery.ts";
 import { startUploads } from "./region/onDemand.ts";
+import { restrictOwnSuppliers } from "./site/ownSuppliers.ts";
 import { startDisconnections } from "./site/startDisconnections.ts";
 import { startSurplus } from "./surplus/onDemand.ts";
 import { startControllers } from "./surplus/startControllers.ts";
@@ -26,7 +27,7 @@ type RegionUploads = Pick<AgentViewModules, "uploads" | "streetUploads">;
 type OptionalFeatures = RegionUploads &
   Pick<AgentViewModules, "records" | "prices" | "surplus" | "controllers" | "treasurer" | "recovery">;
 
-/** Starts curtailment, the dispatch of batteries and generators, and a site's disconnections. */
+/** Starts curtailment, the dispatch of batteries and generators, and a site's disconnections and restrictions. */
 export async function startDeviceControl(core: CoreServices, closers: Closers): Promise<DeviceControl> {
   const modules = { ...core, own: core.duties, lastSamples: () => core.metering.lastSamples() };
   const curtailment = new CurtailmentService(modules);
@@ -34,6 +35,8 @@ export async function startDeviceControl(core: CoreServices, closers: Closers): 
   curtailment.start();
   const dispatch = await startDispatch(modules, closers);
   const cuts = await startDisconnections(modules, closers);
+  const stopRestricting = restrictOwnSuppliers(modules);
+  closers.push(async () => stopRestricting());
   return { curtailment, dispatch, cuts };
 }
 

@@ -280,6 +280,7 @@ const crossCheckView = z.object({
   exportedWh: z.int(),
   billedWh: z.int(),
   carriedWh: z.int().describe("The part of the metering difference that is carried over to the next period."),
+  ownSupplierWh: z.int().optional().describe("The energy of flats with their own supplier, if there is any."),
   unbilledWh: z.int(),
   billedCents: z.int().describe("The sum of the five amounts below."),
   supplierCents: z.int(),

@@ -30,6 +30,7 @@ import type { Accounting } from "./accounting.ts";
 import { lateShares } from "./site/balances.ts";
 import { isIn } from "./site/dailySummary.ts";
 import type { OpenAccounts } from "./site/openAccounts.ts";
+import { hasOwnSupplier } from "./site/siteAccounts.ts";
 
 /** What an account paid too much for the late energy of the Unix times `[fromMs, toMs)`. */
 export type LateExcess = {
@@ -75,6 +76,7 @@ export async function siteLateExcess(
   const ledger = await keeper.states();
   const lastHeight = lateShares(siteAccounts, period).at(-1)?.event.height ?? 0;
   return (await excessesFrom(ledger, period, lastHeight))
+    .filter(({ member, outage }) => !hasOwnSupplier(siteAccounts, member, outage.to - 1))
     .flatMap(({ member, outage }) => (points.has(member) ? latePeriodShares(tenancies, member, outage) : []))
     .filter(({ to, amount }) => isIn(period, to - 1) && amount > 0n)
     .map((share) => excessOf(genesis, share.account, share));

@@ -13,7 +13,7 @@ export function kindWarnings(polled: readonly PolledMeter<ListedMeter>[]): reado
     const isConsumer = one.meter.role === "consumption" && (one.kind === "flat" || one.kind === "common");
     const sign = isConsumer ? signOfPlant(one) : null;
     if (sign === null) return [];
-    return `warning: ${one.name} is listed as ${one.kind}, but ${sign}; if it is a plant, set its kind to plant, and if its meter is wired in reverse, set invert to yes`;
+    return `warning: ${one.name} is listed as ${one.meter.ownSupplier ? "flat" : one.kind}, but ${sign}; if it is a plant, set its kind to plant, and if its meter is wired in reverse, set invert to yes`;
   });
 }
 

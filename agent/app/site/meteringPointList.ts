@@ -64,6 +64,9 @@ const KIND_NAMES: Readonly<Record<MeteringPointKind, readonly string[]>> = {
   main: ["main", "main-meter", "hauptzaehler"],
 };
 
+/** The values of the kind column for a flat with its own supplier. The ledger lists it as a common area. */
+const OWN_SUPPLIER_NAMES = ["own-supplier", "eigener-lieferant", "fremdversorgt", "drittbeliefert"];
+
 const YES = ["yes", "y", "true", "1", "x", "ja", "wahr"];
 const NO = ["no", "n", "false", "0", "nein", "falsch", ""];
 
@@ -164,7 +167,8 @@ function conflictingColumn(one: ListedMeter, other: ListedMeter, hasRole: boolea
     !canShareUnit(mine.definition, theirs.definition)
   )
     return "unit";
-  return one.name === other.name && (!hasRole || one.kind !== other.kind) ? "name" : null;
+  const isSameKind = one.kind === other.kind && mine.ownSupplier === theirs.ownSupplier;
+  return one.name === other.name && (!hasRole || !isSameKind) ? "name" : null;
 }
 
 function meterOf(cells: Cells, known: Known, reportFault: ReportFault): ListedMeter | null {
@@ -172,10 +176,7 @@ function meterOf(cells: Cells, known: Known, reportFault: ReportFault): ListedMe
     choices.find((choice) => choice === (labelOf(cells[column]) || usual)) ??
     reportFault(column, `use one of ${choices.filter(Boolean).join(", ")}`);
 
-  const namedKind = METERING_POINT_KINDS.find((one) =>
-    KIND_NAMES[one].includes(labelOf(cells.kind || cells.name)),
-  );
-  const kind = namedKind ?? chosen("kind", METERING_POINT_KINDS, "flat");
+  const { kind, ...supplier } = kindOf(cells, reportFault);
   const name =
     kind === "main"
       ? MAIN_NAME
@@ -183,6 +184,8 @@ function meterOf(cells: Cells, known: Known, reportFault: ReportFault): ListedMe
 
   const isTwoWay = kind === "main" || kind === "plant";
   const role = chosen("role", METER_ROLES, isTwoWay ? "grid" : "consumption");
+  if (supplier.ownSupplier && role && role !== "consumption")
+    reportFault("role", "use consumption for a flat with its own supplier");
   const fuel =
     role === "generation" || (kind === "plant" && role === "grid") ? chosen("fuel", FUELS, "solar") : null;
   const invert = YES.includes(chosen("invert", [...YES, ...NO], "") ?? "");
@@ -205,8 +208,20 @@ function meterOf(cells: Cells, known: Known, reportFault: ReportFault): ListedMe
     timeoutMs: before?.timeoutMs,
     invert: cells.invert === "" ? (before?.invert ?? false) : invert,
   };
-  const meter = { point: name, role, definition, unitId: place.unitId, serial, ...kept };
+  const meter = { point: name, role, definition, unitId: place.unitId, serial, ...kept, ...supplier };
   return { name, kind, ratingW, fuel: fuel ?? null, line: place.line, meter };
+}
+
+function kindOf(
+  cells: Cells,
+  reportFault: ReportFault,
+): { readonly kind: MeteringPointKind | undefined; readonly ownSupplier?: true } {
+  if (OWN_SUPPLIER_NAMES.includes(labelOf(cells.kind))) return { kind: "common", ownSupplier: true };
+  const named = METERING_POINT_KINDS.find((one) =>
+    KIND_NAMES[one].includes(labelOf(cells.kind || cells.name)),
+  );
+  if (named !== undefined || labelOf(cells.kind) === "") return { kind: named ?? "flat" };
+  return { kind: reportFault("kind", `use one of ${METERING_POINT_KINDS.join(", ")}, own-supplier`) };
 }
 
 function placeOf(cells: Cells, definition: string | undefined, { lines }: Known, reportFault: ReportFault) {

@@ -11,6 +11,7 @@ import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { GRID_ADMIN, type Transaction } from "../../core/ledger/state/transaction.ts";
 import { effectOf } from "../../core/ledger/transactions/applyTransactions.ts";
+import { HOUSE } from "../../core/market/siteAccount.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { onLedger, resolveAliases } from "../../core/membership/aliases.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
@@ -24,6 +25,7 @@ import {
   meteringPointIdOf,
 } from "../../core/membership/meteringPoints.ts";
 import { meteringPointsOf, type Roster, type RosterMember, rosterOf } from "../../core/membership/roster.ts";
+import { holderAt } from "../../core/site/tenancy.ts";
 import { reject } from "../../core/verdict.ts";
 import { AppError } from "../failures/appError.ts";
 import type { ListedMeter } from "./meteringPointList.ts";
@@ -62,6 +64,8 @@ export function planMeteringPoints(
   retire: readonly string[],
 ): MeteringPointsPlan {
   const { genesis } = context;
+  for (const { name, meter } of meters) if (meter.ownSupplier) assertMayHaveOwnSupplier(genesis, state, name);
+
   // A change that is still pending counts as made, so that the same list is not submitted twice.
   const roster = rosterOf(genesis, rosterWithPendingChange(state));
   const wanted = new Map(meters.map((first) => [first.name, pointOf(genesis, first, meters)]));
@@ -103,6 +107,23 @@ export function planMeteringPoints(
       (roster.byId.has(MAIN_METERING_POINT) && !retired.includes(MAIN_METERING_POINT)),
     unsettled: unsettledBy({ gateway, listed, retired }, roster, state, genesis),
   };
+}
+
+/** The ledger would go on charging a tenant for energy that the flat's own supplier bills too. */
+function assertMayHaveOwnSupplier(genesis: GenesisBody, state: LedgerState, name: string): void {
+  if (genesis.mode === "islanded")
+    throw new AppError("SITE_REFUSED", {
+      why: `${name} is listed with its own supplier, but this site has no grid connection`,
+      fix: "give it the kind flat",
+    });
+
+  const id = meteringPointIdOf(nameOnLedger(genesis, name));
+  const account = holderAt(state.accounts?.tenancies ?? [], id, Infinity);
+  if (account !== HOUSE)
+    throw new AppError("SITE_REFUSED", {
+      why: `${name} is listed with its own supplier, but account ${account} pays for it`,
+      fix: `run \`edso site move ${name} --to vacant --on DAY\` with the day of the change, and let the agent make one more block`,
+    });
 }
 
 function unsettledBy(

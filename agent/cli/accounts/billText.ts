@@ -116,6 +116,7 @@ function siteCheckLines(settings: BillSettings, check: CrossCheck): readonly str
   const money = (name: string, cents: number) => [name, "", centsText(settings, cents)];
   const rows = [
     ["main meter, import minus export", kwhText(check.importedWh - check.exportedWh), ""],
+    ...(check.ownSupplierWh ? [["flats with their own supplier", kwhText(-check.ownSupplierWh), ""]] : []),
     ...(check.carriedWh === 0
       ? []
       : [["metering difference carried between periods", kwhText(-check.carriedWh), ""]]),

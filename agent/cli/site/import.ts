@@ -212,8 +212,10 @@ async function identifyMeters(
   return polled;
 }
 
-function kindText({ kind, fuel, meter: { role, invert } }: ListedMeter): string {
-  return [kind, role !== "consumption" && role, fuel, invert && "inverted"].filter(Boolean).join(", ");
+function kindText({ kind, fuel, meter: { role, invert, ownSupplier } }: ListedMeter): string {
+  return [ownSupplier ? "own supplier" : kind, role !== "consumption" && role, fuel, invert && "inverted"]
+    .filter(Boolean)
+    .join(", ");
 }
 
 /** Refuses an import that would lose a part of the waiting one, or the changes behind it. */

@@ -83,6 +83,10 @@ const meterSchema = z
         form: NAME_FORM,
         examples: ["flat-7"],
       }),
+    ownSupplier: z.boolean().optional().meta({
+      description:
+        "True if the metering point is a flat with its own supplier, written by `edso site import`.",
+    }),
   })
   .meta({ description: "A meter that this gateway reads." });
 

@@ -18,7 +18,11 @@ import type { MeteredMeter } from "./meterReader.ts";
 import type { OwnReadings } from "./ownReadings.ts";
 
 /** A configured meter of a metering point. */
-export type MeteringPointMeter = MeteredMeter & { readonly point: string; readonly port: string };
+export type MeteringPointMeter = MeteredMeter & {
+  readonly point: string;
+  readonly port: string;
+  readonly ownSupplier?: boolean | undefined;
+};
 
 /** The dependencies of {@link MeteringPoints}. */
 export type MeteringPointsModules = Omit<OwnMeteringModules, "meters" | "readings"> & {

@@ -101,6 +101,9 @@ export function HouseScreen({ view }: { readonly view: HousePageView }): VNode {
       <section>
         <h2>{siteMessages.all}</h2>
         <p>{unbilledText(check.unbilledWh, w)}</p>
+        {check.ownSupplierWh !== undefined && (
+          <p>{siteMessages.ownSupplier(w.kwh(check.ownSupplierWh, 0))}</p>
+        )}
         <Accounts view={view} w={w} />
       </section>
     </>

@@ -44,6 +44,8 @@ const EN = {
   vacant: "Vacant:",
   silent: "Meters with no reading in the last interval:",
   equal: "The total of all accounts matches the main meter.",
+  ownSupplier: (energy: string) =>
+    `The ${energy} of flats with their own supplier are deducted from the main meter.`,
   unequal: (energy: string) =>
     `The main meter and the accounts differ by ${energy} in this period. This is expected while the main meter cannot be read.`,
   quarters: ["Time", "Meter (Wh)", "Meter diff.", "On-site", "Grid", "Cost", "Proof"],
@@ -111,6 +113,8 @@ const DE: typeof EN = {
   vacant: "Leerstand:",
   silent: "Zähler ohne Messwert im letzten Intervall:",
   equal: "Die Summe aller Konten stimmt mit dem Hauptzähler überein.",
+  ownSupplier: (energy) =>
+    `Die ${energy} der Wohnungen mit eigenem Stromlieferanten sind vom Hauptzähler abgezogen.`,
   unequal: (energy) =>
     `Hauptzähler und Konten weichen in diesem Zeitraum um ${energy} voneinander ab. Das ist normal, solange der Hauptzähler nicht ausgelesen werden kann.`,
   quarters: ["Zeit", "Zähler (Wh)", "Differenz", "Vor Ort", "Netz", "Kosten", "Beleg"],

@@ -36,7 +36,7 @@ export async function intervalRowsIn(
   day: Period,
 ): Promise<DayView["quarters"]> {
   const quarters = lateShares(siteAccounts, day)
-    .filter((share) => share.account === account)
+    .filter((share) => share.account === account && share.isCharged)
     .map((share) => ({
       ...lateRowOf(share, share.event.height, share.event.point),
       isProvable: isWhole(share),

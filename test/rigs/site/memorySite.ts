@@ -57,6 +57,7 @@ export type Place = {
   isSilent: boolean;
   /** The step of the registers, by default 1 Wh. */
   readonly stepWh?: number;
+  readonly ownSupplier?: boolean;
 };
 
 const mark = (key: Uint8Array, message: Uint8Array) =>
@@ -248,6 +249,7 @@ export class MemorySite {
       definition: "counter",
       serial: place.serial.replace(/n+$/, ""),
       unitId: at,
+      ownSupplier: place.ownSupplier,
       meter,
     };
   }

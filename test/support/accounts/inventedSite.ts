@@ -58,6 +58,7 @@ export function inventedSite({ state = {}, balances = [], ...more } = {}) {
     summaries: [],
     events: [],
     tenancies: [],
+    supplierChanges: [],
     points: new Map(POINTS.map((point) => [meteringPointIdOf(point.name), point])),
     ...more,
   };

@@ -91,6 +91,7 @@ export function crossCheck(
   const exportedWh = counted(true);
   const billedWh = lines.reduce((sum, { wh }) => sum + wh, 0);
   const carriedWh = Number(carryAt(period.to) - carryAt(period.from));
+  const ownSupplierWh = Number(sumOfKinds(of("supplier").items, "metered").wh);
   const billedCents = bills.reduce((sum, { totalCents }) => sum + totalCents, 0);
   const supplierCents = centsOf(got("supplier"), settings);
   const leviesCents = centsOf(totalOf(NAMED_ACCOUNTS, got) - got("supplier") - got("rounding"), settings);
@@ -108,7 +109,8 @@ export function crossCheck(
     exportedWh,
     billedWh,
     carriedWh,
-    unbilledWh: importedWh - exportedWh - billedWh - carriedWh,
+    ...(ownSupplierWh !== 0 && { ownSupplierWh }),
+    unbilledWh: importedWh - exportedWh - billedWh - carriedWh - ownSupplierWh,
     billedCents,
     ...parts,
     billRoundingCents: Object.values(parts).reduce((left, cents) => left - cents, billedCents),

@@ -39,7 +39,7 @@ export async function lateEnergyOfSite(run: BillPlan, issued: IssuedSeries): Pro
 
   for (const share of lateShares(siteAccounts, { ...ALL_TIME, to: run.period.to })) {
     const bill = billed.get(share.account);
-    if (bill === undefined || !isCounted(share.event.point)) continue;
+    if (bill === undefined || !share.isCharged || !isCounted(share.event.point)) continue;
     if (share.at >= run.period.from || (await isCarried(share, bill, run.period, issued)))
       parts.push(energyOf(share));
   }

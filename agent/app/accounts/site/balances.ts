@@ -19,7 +19,7 @@ import {
 import { type LatePeriodShare, latePeriodShares } from "../../../core/site/tenancy.ts";
 import { type IntervalIndex, intervalIndex, microCoins } from "../../../core/units.ts";
 import { isIn, type LateEvent } from "./dailySummary.ts";
-import { ALL_TIME, eventsOf, type SiteAccounts, summariesIn } from "./siteAccounts.ts";
+import { ALL_TIME, eventsOf, hasOwnSupplier, type SiteAccounts, summariesIn } from "./siteAccounts.ts";
 
 /**
  * One account's share of late energy, with the event that it comes from. It is dated to its last interval.
@@ -27,6 +27,8 @@ import { ALL_TIME, eventsOf, type SiteAccounts, summariesIn } from "./siteAccoun
 export type LateShare = LatePeriodShare & {
   readonly event: LateEvent & { readonly height: number };
   readonly at: number;
+  /** False for a household with its own gateway, and for a flat with its own supplier. */
+  readonly isCharged: boolean;
 };
 
 type Balances = Map<AccountId, bigint>;
@@ -59,8 +61,8 @@ export function balancesBefore(siteAccounts: SiteAccounts, to: IntervalIndex): B
       addTo(balances, HOUSE, -standing);
     }
   }
-  for (const { account, amount, event } of lateShares(siteAccounts, { ...ALL_TIME, to })) {
-    if (siteAccounts.points.has(event.point)) addTo(balances, account, amount);
+  for (const { account, amount, event, isCharged } of lateShares(siteAccounts, { ...ALL_TIME, to })) {
+    if (isCharged) addTo(balances, account, amount);
     if (event.against === "house") addTo(balances, HOUSE, -amount);
   }
   return balances;
@@ -97,14 +99,13 @@ export function bookingOf(
 
 /**
  * Returns the account that pays for each metering point in interval `at`. The house pays where there is no
- * tenant.
+ * tenant. A flat with its own supplier is left out.
  */
-export function holdersAt(
-  { points, tenancies }: SiteAccounts,
-  at: number,
-): ReadonlyMap<MemberId, SiteAccount> {
+export function holdersAt(siteAccounts: SiteAccounts, at: number): ReadonlyMap<MemberId, SiteAccount> {
+  const { points, tenancies, supplierChanges } = siteAccounts;
   const holders = new Map([...points.keys()].map((point) => [point, HOUSE]));
   for (const { point, account, from } of tenancies) if (from <= at) holders.set(point, account);
+  for (const { point } of supplierChanges) if (hasOwnSupplier(siteAccounts, point, at)) holders.delete(point);
   return holders;
 }
 
@@ -119,6 +120,8 @@ export function lateShares(siteAccounts: SiteAccounts, period: Period): readonly
         ...share,
         event,
         at: share.to - 1,
+        isCharged:
+          siteAccounts.points.has(event.point) && !hasOwnSupplier(siteAccounts, event.point, share.to - 1),
       })),
     )
     .filter(({ at }) => isIn(period, at));

@@ -92,6 +92,7 @@ export class Bookkeeper {
     const siteAccounts = siteAccountsOf(this.place, state, this.#summaries);
     assertBalancesMatch(siteAccounts);
     for (const { from } of siteAccounts.tenancies) await this.#split(from);
+    for (const { at } of siteAccounts.supplierChanges) await this.#split(at);
     await this.#merge(mergeKeyOf(siteAccounts));
     this.#accounts = { ...siteAccounts, summaries: this.#summaries };
     return this.#accounts;
@@ -165,6 +166,7 @@ export class Bookkeeper {
       balances: [...begin.money.accounts].filter(([account]) => isSiteAccount(account)),
       tenancies: begin.accounts?.tenancies ?? [],
       points: pointsIn(context, begin),
+      restricted: begin.grid?.conditions.map(({ member }) => member) ?? [],
     };
     const unread = { from: this.#summaries.at(-1)?.to ?? begin.nextInterval, to: head.nextInterval };
     const { intervalMs } = context.genesis;

@@ -3,6 +3,7 @@
  * blocks alone and is organised by metering point, so a move that is reported later does not change it.
  */
 
+import { namesNothing } from "../../../core/grid/restriction.ts";
 import type { Hash } from "../../../core/hash.ts";
 import { addTo } from "../../../core/integers.ts";
 import type { Block } from "../../../core/ledger/blocks/block.ts";
@@ -52,9 +53,18 @@ export type LateEvent = LatePeriod &
     readonly sold?: Sum;
   };
 
-/** A one-off event: a listing of metering points, an accounts step, late energy or a meter swap. */
+/** From interval `at` on, a metering point has its own supplier, or no longer has one. */
+export type SupplierChange = {
+  readonly kind: "supplier-change";
+  readonly point: MemberId;
+  readonly at: IntervalIndex;
+  readonly hasOwnSupplier: boolean;
+};
+
+/** A one-off event: a listing of metering points, a change of supplier, an accounts step, late energy or a meter swap. */
 export type SiteEvent = { readonly height: number } & (
   | Listing
+  | SupplierChange
   | CommittedStep
   | LateEvent
   | ({ readonly kind: "meter-swap"; readonly point: MemberId } & SwapStatement)
@@ -65,6 +75,8 @@ export type Opening = {
   readonly balances: readonly (readonly [AccountId, bigint])[];
   readonly tenancies: readonly Tenancy[];
   readonly points: readonly ListedMeteringPoint[];
+  /** The members with a source restriction. Missing in the summaries of earlier releases. */
+  readonly restricted?: readonly MemberId[];
 };
 
 /** The part of a summary that is always held in memory uncompressed. */
@@ -190,6 +202,10 @@ export function eventsIn(
       step.kind === "cashier" ? [] : [{ ...step, height, takenAt, sequence }],
     );
   if (content.kind === "meter-swap" && isMemberSigner(signer)) return [{ ...content, height, point: signer }];
+  if (content.kind === "grid" && content.request.kind === "condition" && isMemberSigner(signer)) {
+    const hasOwnSupplier = !namesNothing(content.request.condition);
+    return [{ kind: "supplier-change", height, point: signer, at: takenAt, hasOwnSupplier }];
+  }
   if (content.kind !== "roster" || content.change.kind !== "points") return [];
   return [{ kind: "listing", height, at: takenAt + ACTIVE_AFTER - 1, points: content.change.listed }];
 }

@@ -12,12 +12,13 @@ import { addRun, addSum, type Sum, sumOf, type Tallies, type TallyKind, tallyOf 
 
 /**
  * Returns a function that gives two days the same key if they may be merged. That is the case within one month, unless
- * a tenant, a meter or the list of metering points changes between their starts.
+ * a tenant, a supplier, a meter or the list of metering points changes between their starts.
  */
 export function mergeKeyOf(siteAccounts: SiteAccounts): (from: number) => string {
-  const { time, genesis, tenancies } = siteAccounts;
+  const { time, genesis, tenancies, supplierChanges } = siteAccounts;
   const changes = [
     ...tenancies.map(({ from }) => from),
+    ...supplierChanges.map(({ at }) => at),
     ...eventsOf(siteAccounts, "listing").map(({ at }) => at),
     ...eventsOf(siteAccounts, "meter-swap").map(({ swap }) => swap.interval + 1),
   ];

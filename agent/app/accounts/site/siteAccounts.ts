@@ -21,7 +21,14 @@ import { intervalIndex } from "../../../core/units.ts";
 import type { LocalTime } from "../../../input/localTime.ts";
 import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
-import { type DailySummary, eventsIn, isIn, type Opening, type SiteEvent } from "./dailySummary.ts";
+import {
+  type DailySummary,
+  eventsIn,
+  isIn,
+  type Opening,
+  type SiteEvent,
+  type SupplierChange,
+} from "./dailySummary.ts";
 
 /** A site's daily summaries, events, tenancies and metering points at one ledger height. */
 export type SiteAccounts = {
@@ -36,6 +43,8 @@ export type SiteAccounts = {
   readonly events: readonly SiteEvent[];
   /** Every tenancy that was ever reported. */
   readonly tenancies: readonly Tenancy[];
+  /** The times from which flats have their own supplier or no longer have one, oldest first. */
+  readonly supplierChanges: readonly Omit<SupplierChange, "kind">[];
   /** Every metering point that has existed, with its plaintext name. */
   readonly points: ReadonlyMap<MemberId, ListedMeteringPoint>;
 };
@@ -70,7 +79,13 @@ export function siteAccountsOf(
     ]),
   );
   const tenancies = eventsOf({ events }, "tenancy").reduce(withTenancy, opening.tenancies);
-  return { genesis, time, state, since, opening, summaries, events, tenancies, points };
+
+  // A household with its own gateway can have a source restriction for other reasons.
+  const supplierChanges = [
+    ...(opening.restricted ?? []).map((point) => ({ point, at: intervalIndex(0), hasOwnSupplier: true })),
+    ...eventsOf({ events }, "supplier-change"),
+  ].filter(({ point }) => points.has(point));
+  return { genesis, time, state, since, opening, summaries, events, tenancies, supplierChanges, points };
 }
 
 /** Returns the accounts as they will be once the next block contains these steps. */
@@ -88,6 +103,11 @@ export function eventsOf<Kind extends SiteEvent["kind"]>(
   kind: Kind,
 ) {
   return events.filter((event): event is Extract<SiteEvent, { kind: Kind }> => event.kind === kind);
+}
+
+/** Returns true if a metering point has its own supplier in interval `at`. No account pays for it then. */
+export function hasOwnSupplier({ supplierChanges }: SiteAccounts, point: MemberId, at: number): boolean {
+  return supplierChanges.findLast((one) => one.point === point && one.at <= at)?.hasOwnSupplier ?? false;
 }
 
 /** Returns the daily summaries that begin in a period. */

@@ -12,7 +12,7 @@ import { type CalendarUnit, dateAt, periodOfDate } from "../../../input/calendar
 import { balancesBefore, holdersAt, type LateShare, lateShares } from "./balances.ts";
 import { type DailySummary, isIn } from "./dailySummary.ts";
 import { daysIn, eventsOf, type SiteAccounts, summariesIn } from "./siteAccounts.ts";
-import { type PriceSums, type Run, type Sum, sumOf, type TallyKind } from "./tally.ts";
+import { type PriceSums, type Run, type Sum, sumOf, type Tally, type TallyKind } from "./tally.ts";
 
 /** The kinds of payment, which a bill lists separately from the charges. */
 export const PAID_KINDS = ["payment", "bounced", "refund", "transfer"] as const;
@@ -109,7 +109,8 @@ function addSummary({ siteAccounts, of }: PeriodUsage, summary: DailySummary): v
   const { from: at, first, last, posted } = summary;
   const tallies = summary.tallies();
   let standing = 0n;
-  for (const [point, account] of holdersAt(siteAccounts, at)) {
+  const holders = holdersAt(siteAccounts, at);
+  for (const [point, account] of holders) {
     const {
       sums = {},
       runs = [],
@@ -122,14 +123,33 @@ function addSummary({ siteAccounts, of }: PeriodUsage, summary: DailySummary): v
     standing -= sums.standing?.amount ?? 0n;
   }
   const whole = { at, point: null, first, last, wh: 0n };
+  for (const point of siteAccounts.points.keys())
+    if (!holders.has(point)) addOwnSupplier(of, { ...whole, point }, tallies[point]);
   of(HOUSE).items.push({ ...whole, kind: "standing", amount: standing });
   for (const account of NAMED_ACCOUNTS)
     of(account).items.push({ ...whole, kind: "other", amount: posted[account] ?? 0n });
 }
 
+/**
+ * The site's supplier deducts the energy of a flat with its own supplier from the main meter, so it does not receive
+ * what the ledger has charged for that flat.
+ */
+function addOwnSupplier(
+  of: PeriodUsage["of"],
+  place: Omit<UsageItem, "kind" | "amount">,
+  { sums, prices }: Tally = { sums: {}, runs: [] },
+): void {
+  const carbon = prices?.supplier?.carbon?.amount ?? 0n;
+  of("carbon").items.push({ ...place, kind: "other", amount: carbon });
+  of("supplier").items.push(
+    { ...place, kind: "other", amount: sumOf(Object.values(sums)).amount - carbon },
+    { ...place, kind: "metered", wh: (sums.metered?.wh ?? 0n) + (sums.gap?.wh ?? 0n), amount: 0n },
+  );
+}
+
 function addLate(
   { siteAccounts, of }: PeriodUsage,
-  { event, account, at, wh, amount, from, to, start, end }: LateShare,
+  { event, account, at, wh, amount, from, to, start, end, isCharged }: LateShare,
 ): void {
   const { point, height, against } = event;
   const item: UsageItem = { kind: "late", at, point, first: height, last: height, wh, amount };
@@ -137,6 +157,7 @@ function addLate(
     of(against === "house" ? HOUSE : against).items.push({ ...item, wh: -wh, amount: -amount });
   if (against === "house") of(HOUSE).items.push({ ...item, kind: "gap", wh: -wh, amount: 0n });
   if (!siteAccounts.points.has(point)) return;
+  if (!isCharged) return void of("supplier").items.push(item, { ...item, kind: "metered", amount: 0n });
   // Only the energy of a single register is divided at a move, and that has one direction.
   const prices = event.sold && from === event.from && to === event.to ? { sold: event.sold } : undefined;
   of(account).items.push(

@@ -196,6 +196,7 @@ test("a site bills the excess to the tenant, with the period in which the outage
       genesis: ledger.context.genesis,
       points: new Map([[MEMBER, {}]]),
       tenancies: [{ point: MEMBER, account: "0007", from: 0 }],
+      supplierChanges: [],
       events: [
         { kind: "late", point: MEMBER, from: FIRST + 1, to: FIRST + 3, height: 5, start: [], end: [] },
       ],

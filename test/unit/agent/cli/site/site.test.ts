@@ -90,6 +90,28 @@ test(
 );
 
 test(
+  "marks a flat with its own supplier in the configuration, until a list gives it another kind",
+  inSite(async ({ data, enrol }) => {
+    const list = (kind: string, role = "") => `name,meter,unit,kind,role\nFlat 1,sdm120,2,${kind},${role}\n`;
+    const marked = () => meteringPointMeters(loadConfig(`${data}/edso.yaml`, {}))[0]?.meter.ownSupplier;
+    assert.match((await enrol(list("Eigener Lieferant"))).out, /100 +own supplier +17.25 +new/);
+    assert.is(marked(), true);
+    await enrol(list("flat"));
+    assert.is(marked(), undefined);
+    assert.match((await enrol(list("own-supplier", "grid"))).error, /use consumption for a flat/);
+    assert.match((await enrol(list("other"))).error, /plant, main,\s+own-supplier/);
+
+    await edso(`site init --name isle --line a=/dev/ttyUSB0 --island --data ${data}/isle`.split(" "));
+    await writeFile(`${data}/list.csv`, list("own-supplier"));
+    const { error } = await edso(
+      `site import ${data}/list.csv --yes --data ${data}/isle`.split(" "),
+      meters(),
+    );
+    assert.match(error, /no\s+grid\s+connection.*SITE_REFUSED/s);
+  }),
+);
+
+test(
   "does not cancel a waiting import while a later change needs its number",
   inSite(async ({ data, enrol, run }) => {
     await enrol(LIST);

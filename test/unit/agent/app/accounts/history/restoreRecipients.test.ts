@@ -152,6 +152,7 @@ function site({ values = [], before = null, holds = "0002", isOnLedger = true, c
       { from: FEBRUARY, to: FEBRUARY + 1, posted: { [holds]: -charged }, charged: { p: [-charged, 0n] } },
     ],
     tenancies: [tenancy("0001", FEBRUARY - 31), tenancy(holds, FEBRUARY)],
+    supplierChanges: [],
     events: isOnLedger ? [{ kind: "tenancy", height: 6, ...tenancy("0002", FEBRUARY) }] : [],
   };
   return {

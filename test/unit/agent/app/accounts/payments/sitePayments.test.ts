@@ -53,6 +53,7 @@ function siteOf({ events = [], since = 0, posted = {}, ...more } = {}) {
       { point: "a", account: "0001", from: 0 },
       { point: "b", account: "0002", from: 0 },
     ],
+    supplierChanges: [],
     points: new Map([
       ["a", { kind: "flat" }],
       ["b", { kind: "flat" }],
