@@ -6,12 +6,17 @@
 
 import type { Bill } from "../../api/printed/bills.ts";
 import { groupsOf } from "../../base/groupsOf.ts";
-import { changeInForce, otherValues, withDatedValues } from "../../config/policy/billingDetails.ts";
+import {
+  changeInForce,
+  otherValues,
+  withDatedValues,
+  withUndatedValues,
+} from "../../config/policy/billingDetails.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { settingsOn } from "../../config/policy/datedSettings.ts";
 import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { type Accounting, firstUnbilledDay, todayOf } from "./accounting.ts";
-import { firstDayOf, periodSettings } from "./bills/runParts.ts";
+import { firstDayOf, periodSettings, undatedSettings } from "./bills/runParts.ts";
 
 /** Returns the newest of today's values that an issued bill from a day on does not have. */
 export async function valuesToDateBack(
@@ -38,6 +43,34 @@ export async function valuesToDateBack(
     changeInForce(settings, path, today)?.from ?? firstUnbilled;
   const newest = values.map(sinceOf).sort().at(-1);
   return values.filter((value) => sinceOf(value) === newest);
+}
+
+/**
+ * Gives values a first day, and returns the new text of the settings. A value that was saved without a day has replaced
+ * the earlier one, so the time before the day gets back the value that the issued bills have for it.
+ *
+ * @param values the result of {@link valuesToDateBack}
+ */
+export async function withValuesDatedBack(
+  accounting: Accounting,
+  text: string,
+  day: string,
+  values: ReturnType<typeof otherValues>,
+): Promise<string> {
+  const { settings, issued, recipients } = accounting;
+  const { from } = accounting.periodOf({ from: day, to: day });
+  const bills = recipients.flatMap((account) => issued.current(account));
+  const starts = bills.map((bill) => bill.from).sort((one, other) => one - other);
+  const start = starts.findLast((one) => one < from) ?? starts[0];
+  const [earlier = null] = await oneBillOfEachRun(
+    accounting,
+    bills.filter((bill) => bill.from === start),
+  );
+
+  const undated = values.flatMap(([path]) =>
+    changeInForce(settings, path, todayOf(accounting)) ? [] : [path],
+  );
+  return withDatedValues(withUndatedValues(text, undatedSettings(settings, earlier), undated), day, values);
 }
 
 /**

@@ -8,7 +8,6 @@ import {
   billingDetailsOf,
   datedValues,
   withBillingDetails,
-  withDatedValues,
 } from "../../config/policy/billingDetails.ts";
 import { parseBillSettings } from "../../config/policy/billSettings.ts";
 import { TARIFF_NAME } from "../../config/policy/communitySettings.ts";
@@ -26,7 +25,7 @@ import { ConfigError } from "../../input/configError.ts";
 import { msg } from "../../input/message.ts";
 import type { LocalPlan } from "../plan.ts";
 import { type Accounting, firstUnbilledDay, todayOf } from "./accounting.ts";
-import { valuesToDateBack, withValuesForBills } from "./datedBack.ts";
+import { valuesToDateBack, withValuesDatedBack, withValuesForBills } from "./datedBack.ts";
 import { EntryError } from "./entryError.ts";
 import { notUndone } from "./history/historyError.ts";
 import { settingChangeTexts } from "./history/valueTexts.ts";
@@ -65,7 +64,10 @@ export async function planDetails(
   try {
     const before = settingsText(accounting);
     const typedIn = withBillingDetails(before, settings, details, { today, firstUnbilled });
-    const after = datedBack.length === 0 ? typedIn : withDatedValues(typedIn, details.changeFrom, datedBack);
+    const after =
+      datedBack.length === 0
+        ? typedIn
+        : await withValuesDatedBack(accounting, typedIn, details.changeFrom, datedBack);
     const values = changedValuesOf(ISSUER, old, details);
     return await planText(accounting, { kind: "settings", values, texts: { before, after } });
   } catch (error) {

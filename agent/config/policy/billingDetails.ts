@@ -123,6 +123,13 @@ export function withDatedValues(text: string, day: string, values: readonly Date
   return document.toString();
 }
 
+/** Writes some values of other settings as the values without a day, and returns the file's new text. */
+export function withUndatedValues(text: string, wanted: BillSettings, paths: readonly Path[]): string {
+  const document = parseDocument(text);
+  for (const path of paths) put(document, path, plainValue(`${valueAt(wanted, path) ?? ""}`));
+  return document.toString();
+}
+
 function valueAt(settings: unknown, path: Path): unknown {
   return path.reduce(
     (value, key) => (value as Readonly<Record<string, unknown>> | undefined)?.[key],

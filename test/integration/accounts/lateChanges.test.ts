@@ -8,6 +8,7 @@ import { planAdjustment } from "../../../agent/app/accounts/books/planAdjustment
 import { reviewBooks } from "../../../agent/app/accounts/books/reviewBooks.ts";
 import { planTenancies } from "../../../agent/app/accounts/moves/planMoves.ts";
 import { planDetails } from "../../../agent/app/accounts/planDetails.ts";
+import { settingsOn } from "../../../agent/config/policy/datedSettings.ts";
 import { NO_BANK_DETAILS } from "../../../agent/config/stored/bankDetailsFile.ts";
 import { PERIOD_DAYS, PERIODS, withChangingAccounts } from "../../support/accounts/changingAccounts.ts";
 import { holding } from "../../support/accounts/inventedCommunity.ts";
@@ -176,5 +177,32 @@ for (const [name, kind, yaml, names] of KINDS) {
     }
   });
 }
+
+test("values that are dated after they were saved leave the earlier ones in force before their day", () =>
+  withChangingAccounts("community", TARIFF, async (accounts) => {
+    await billPeriods(accounts, 0, 2);
+    await details({ buyerPrice: "0.30", memberFee: "2", soldTaxPercent: "0", netPrices: "true" })(accounts);
+    await details({ tariff: "Low", tariffBuyerPrice: "0.25", tariffSellerPrice: "0.05" })(accounts);
+    await dated({})(accounts, PERIOD_DAYS);
+
+    // A bill that is issued for the first time, such as a new member's, has these settings.
+    const { settings } = await accounts.open();
+    const on = (day) => {
+      const { buyerPrice, memberFee, taxPercent, netPrices, tariffs } = settingsOn(
+        settings,
+        accounts.day(day),
+      );
+      return [
+        buyerPrice,
+        memberFee,
+        taxPercent.sold,
+        netPrices,
+        tariffs.Low.buyerPrice,
+        tariffs.Low.sellerPrice,
+      ];
+    };
+    assert.equal(on(PERIOD_DAYS - 1), ["0.2", undefined, undefined, undefined, "0.15", undefined]);
+    assert.equal(on(PERIOD_DAYS), ["0.3", "2", 0, true, "0.25", "0.05"]);
+  }));
 
 test.run();
