@@ -64,6 +64,8 @@ const action = z
     }),
     z.object({ kind: z.literal("erasure"), accounts: z.array(z.string()), values: z.array(changedValues) }),
     z.object({ kind: z.literal("flats") }),
+    /** A site's supplier has invoiced the intervals `[from, to)`. */
+    z.object({ kind: z.literal("invoice"), from: z.int(), to: z.int() }),
     z.object({ kind: z.enum(["year-closed", "year-opened"]), year: z.int() }),
     z.object({ kind: z.literal("adjustment"), number: z.int() }),
     z.object({ kind: z.literal("bills"), first: z.int(), last: z.int(), cancels: z.int().optional() }),

@@ -19,6 +19,7 @@ import { meterOf } from "../../../agent/demo/site/scenario.ts";
 import {
   agentOver,
   type BilledHouse,
+  HOUR_MS,
   HOUSE_TIME,
   houseInterval,
   withBilledHouse,
@@ -291,5 +292,30 @@ test("summaries that end before the blocks begin are used again once the blocks 
     await past.settle(1);
     assert.is((await keeper.read()).since, 0);
   }));
+
+test("a move that is recorded after the supplier's invoices gives the bills of one that was recorded before them", async () => {
+  const move = "site move flat-1 --to 3 --on 2025-03-31T12:00";
+  // The first day has no invoice, and the last invoice includes the period of the one before.
+  const invoices = ["40 --from 2025-03-30 --to 2025-04-01", "90 --from 2025-03-30 --to 2025-04-02"].map(
+    (words) => `site invoice ${words}`,
+  );
+  const sharesAfter = async (...commands: readonly string[]) => {
+    let shares: number[] = [];
+    const act = async (house: BilledHouse) => {
+      await house.until("2025-04-02 02:00");
+      for (const command of commands) await house.ok(command);
+      const { bills } = await billsOf(house, "--all --from 2025-03-29 --to 2025-04-02 --draft");
+      shares = bills.map(
+        ({ bill }) => bill.figures.lines.find(({ kind }) => kind === "difference")?.cents ?? 0,
+      );
+    };
+    await withBilledHouse(act, { intervalMs: HOUR_MS });
+    return shares;
+  };
+
+  const punctual = await sharesAfter(move, ...invoices);
+  assert.ok(punctual.length === 4 && punctual.every((cents) => cents > 500), `${punctual}`);
+  assert.equal(await sharesAfter(...invoices, move), punctual);
+});
 
 test.run();

@@ -10,11 +10,11 @@ import type { CrossCheck, Figures } from "../../../api/printed/bills.ts";
 import { totalOf } from "../../../base/totalOf.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { addTo, greatest } from "../../../core/integers.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { NAMED_ACCOUNTS, type NamedAccount } from "../../../core/market/accounts.ts";
 import { HOUSE, isTenant, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import { MAIN_METERING_POINT } from "../../../core/membership/meteringPoints.ts";
 import type { MeterDifferenceRule } from "../../../core/membership/policy.ts";
-import { laterInterval } from "../../../core/metering/interval.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
 import { CHARGE_KINDS } from "../../../core/site/chargeKinds.ts";
 import type { IntervalIndex } from "../../../core/units.ts";
@@ -30,26 +30,38 @@ export function supplierReceived({ of }: PeriodUsage): bigint {
   return sumOfKinds(of("supplier").items, "other", "late").amount;
 }
 
+/** Returns the postings that are still needed for the supplier's account to receive exactly the invoiced amount. */
+export function invoiceBookings(...invoice: Parameters<typeof lackingShares>): readonly AccountStep[] {
+  return shareBookings(lackingShares(...invoice), invoice[0].period);
+}
+
+/** Returns the postings of shares. They are dated to the period's last interval, so that they appear on its bills. */
+export function shareBookings(
+  shares: ReadonlyMap<SiteAccount, bigint>,
+  { to }: Period,
+): readonly AccountStep[] {
+  return [...shares].flatMap(([account, share]) =>
+    bookingOf("supplier", [account, "supplier"], share, to - 1),
+  );
+}
+
 /**
- * Returns the postings that are still needed for the supplier's account to receive exactly the invoiced
- * amount.
+ * Returns what each account has yet to pay of an invoice's difference.
  *
  * The house takes the remainder of the division, so that the shares add up exactly. Shares that were already
- * posted are subtracted, so entering an invoice again posts only the change. The postings are dated to the
- * period's last interval, so that they appear on that period's bills.
+ * posted are subtracted, so entering an invoice again posts only the change.
  *
  * @param invoice micro-coins including tax, minus feed-in earnings
  * @param lateExcess the period's excess over the mean price. The supplier never charged it, so the house gets its
  *   own part back before the difference is divided.
  */
-export function invoiceBookings(
+export function lackingShares(
   usage: PeriodUsage,
   invoice: bigint,
   rule: MeterDifferenceRule,
   lateExcess: readonly LateExcess[],
-): readonly AccountStep[] {
-  const { siteAccounts, period } = usage;
-  const last = laterInterval(period.to, -1);
+): ReadonlyMap<SiteAccount, bigint> {
+  const { siteAccounts } = usage;
   const weights = weightsOf(usage, rule);
   const base = totalOf([...weights.values()], (weight) => weight);
   const difference = invoice - supplierReceived(usage);
@@ -57,11 +69,12 @@ export function invoiceBookings(
   const quota = (account: SiteAccount) =>
     base === 0n ? 0n : (divided * (weights.get(account) ?? 0n)) / base;
   const accounts = accountsOf(siteAccounts);
-  return accounts.flatMap((account) => {
+  const lacking = accounts.map((account) => {
     const share = account === HOUSE ? difference - totalOf(accounts.filter(isTenant), quota) : quota(account);
     const booked = -sumOfKinds(usage.of(account).items, "difference").amount;
-    return bookingOf("supplier", [account, "supplier"], share - booked, last);
+    return [account, share - booked] as const;
   });
+  return new Map(lacking);
 }
 
 /**

@@ -30,6 +30,8 @@ export function actionText(action: Action, numbering: Numbering): string {
       return msg`erased details of account ${action.accounts.join(", ")}`;
     case "flats":
       return msg`imported the names of the flats`;
+    case "invoice":
+      return msg`entered the supplier's invoice`;
     case "year-closed":
       return msg`closed the year ${action.year}`;
     case "year-opened":

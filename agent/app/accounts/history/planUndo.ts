@@ -68,6 +68,8 @@ export function whyFinal(action: Action): string | null {
     case "erasure":
     case "flats":
       return msg`enter the details again`;
+    case "invoice":
+      return msg`enter the invoice again with the right amount`;
     case "year-opened":
       return msg`close the year again`;
     case "withdrawal":

@@ -1,6 +1,7 @@
 /** Describes what a list of moves will change, so that the manager can check it before signing. */
 import type { Tenant } from "../../../config/stored/tenantsFile.ts";
-import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
+import { addTo } from "../../../core/integers.ts";
+import { HOUSE, isTenant, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import { type AccountStep, bookingPostings } from "../../../core/site/accountSteps.ts";
 import { holderAt } from "../../../core/site/tenancy.ts";
 import { msg } from "../../../input/message.ts";
@@ -89,7 +90,9 @@ export function previewMoves(
 
 export function backdatedPostings(steps: readonly AccountStep[]): MovesDescription["backdated"] {
   const postings = steps.flatMap((step) => (step.kind === "book" ? bookingPostings(step) : []));
-  return postings.filter(({ account }) => account !== HOUSE);
+  const sums = new Map<string, bigint>();
+  for (const { account, amount } of postings) if (isTenant(account)) addTo(sums, account, amount);
+  return [...sums].map(([account, amount]) => ({ account, amount }));
 }
 
 /** A stored name may have its look-alike characters replaced. */

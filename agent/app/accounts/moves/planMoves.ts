@@ -17,6 +17,7 @@ import type { Bookkeeper } from "../site/bookkeeper.ts";
 import { type OpenAccounts, planSteps, type StepsPlan } from "../site/openAccounts.ts";
 import { siteAccounting } from "../site/siteAccounting.ts";
 import { eventsOf, pointName, type SiteAccounts, withSteps } from "../site/siteAccounts.ts";
+import { sharesAfterMoves } from "./invoiceShares.ts";
 import { holderIn, type MoveChange, type MoveHistory, readMoveHistory } from "./moveHistory.ts";
 import { type MovesDescription, previewMoves } from "./movePreview.ts";
 import type { Move } from "./typedMove.ts";
@@ -44,10 +45,11 @@ export async function planTenancies(
 
 /** Returns the steps for the ledger, and what the history records unless nothing changes. */
 export async function planMoveChanges(
-  { keeper, siteAccounts }: OpenAccounts,
+  site: OpenAccounts,
   history: MoveHistory,
   changes: readonly MoveChange[],
 ): Promise<{ readonly steps: readonly AccountStep[]; readonly moved: RecordedMoves | undefined }> {
+  const { keeper, siteAccounts } = site;
   const moves = changes
     .map((change) => ({ ...change, before: history.holderOf(change) }))
     .filter(({ before, after }) => !isDeepStrictEqual(before, after));
@@ -55,7 +57,7 @@ export async function planMoveChanges(
   const last = steps.findLast((step) => step.kind === "tenancy");
   const lastSent = last === undefined ? null : { point: last.point, from: last.from, after: holderIn(last) };
   return {
-    steps,
+    steps: [...steps, ...(await sharesAfterMoves(site, steps))],
     moved: moves.length === 0 ? undefined : { height: siteAccounts.state.height, moves, lastSent },
   };
 }

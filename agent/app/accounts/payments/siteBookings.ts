@@ -5,6 +5,7 @@ import { changeBillTexts } from "../../../config/stored/billTextsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
 import { isTenant } from "../../../core/market/siteAccount.ts";
+import type { MeterDifferenceRule } from "../../../core/membership/policy.ts";
 import { type AccountStep, type Booking, CASH } from "../../../core/site/accountSteps.ts";
 import { microCoins } from "../../../core/units.ts";
 import { dateAt } from "../../../input/calendar.ts";
@@ -89,7 +90,7 @@ export async function planInvoice(
   typed: Period,
   invoice: bigint,
 ): Promise<StepsPlan<{ readonly charged: bigint }>> {
-  const { time, genesis } = site.siteAccounts;
+  const { genesis } = site.siteAccounts;
   const bills = issuedSeries(
     site.keeper.place.dataDirectory,
     eventsOf(site.siteAccounts, "bill"),
@@ -98,13 +99,24 @@ export async function planInvoice(
   const period = await alignedPeriod(await siteCalendar(site, bills), typed);
   const { from, to } = settledWhole(site.siteAccounts, period);
   const usage = usageOf(await site.keeper.splitAt(site.siteAccounts, [from, to]), period);
-  const settings = settingsOn(site.settings, dateAt(time, (to - 1) * genesis.intervalMs));
-  // With `basis: registers` the tenants pay a fixed price. Otherwise the period's rule for the metering difference applies.
+  const steps = invoiceBookings(
+    usage,
+    invoice,
+    await invoiceRule(site, period),
+    await siteLateExcess(site, period),
+  );
+
+  // A move that is recorded later needs the period, and the postings have only its end.
+  const store = async () => steps.length > 0 && commitTo(site.store)({ kind: "invoice", ...period });
+  return planSteps(site, steps, { charged: supplierReceived(usage) }, store);
+}
+
+/** With `basis: registers` the tenants pay a fixed price. Otherwise the period's rule for the metering difference applies. */
+export async function invoiceRule(site: OpenAccounts, { to }: Period): Promise<MeterDifferenceRule> {
+  const { time, genesis } = site.siteAccounts;
+  const { basis } = settingsOn(site.settings, dateAt(time, (to - 1) * genesis.intervalMs));
   const policy = await policyOfInterval(await site.keeper.states(), to - 1);
-  const rule = settings.basis === "registers" ? "house" : (policy?.gap ?? "consumption");
-  return planSteps(site, invoiceBookings(usage, invoice, rule, await siteLateExcess(site, period)), {
-    charged: supplierReceived(usage),
-  });
+  return basis === "registers" ? "house" : (policy?.gap ?? "consumption");
 }
 
 /** Plans to appoint a cashier, or with null to remove the present one. */
