@@ -17,6 +17,8 @@ export const ACCOUNTS = {
   BILL_FILE_LOST: { exit: 66, what: "the file of an issued bill is missing or has been modified", next: "copy the .json file that was written with the bill to that path in the data directory, or replace the bill with `edso bill --correct`" },
   BILL_NOT_SETTLED: { exit: 65, what: "the end of this period is not settled in the ledger", next: "choose a different --to, or wait until the period is settled" },
   BILL_NUMBER: { what: "the bill number is out of sequence, or the bill corrects one that was never issued", next: "run `edso bill` again after the next block" },
+  BILLS_WAIT: { exit: 75, what: "some bills were not issued, because they wait for a decision about a doubt", next: "decide the doubts with `edso books decide`, and run the same command again" },
+  DOUBT_UNKNOWN: { exit: 65, what: "the bills of this period wait for no such doubt", next: "list the doubts again with `edso bill --draft`, because a doubt gets a new id when its figures change" },
   BILL_OVERLAPS: { exit: 65, what: "the period covers only part of a bill that was already issued", next: "choose a period that includes all of that bill or none of it" },
   BOOKS_BUSY: { exit: 75, what: "another GridAdmin transaction was submitted first", next: "run the same command again after the next block" },
   BOOKS_DIFFER: { exit: 65, what: "the daily summaries do not add up to the balances in the ledger", next: "move accounts/sheets out of the data directory so that edso rebuilds it; if the error persists, run `edso ledger verify`" },

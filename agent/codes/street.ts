@@ -23,7 +23,7 @@ const SIGN_SUCCESSION_AGAIN =
 // biome-ignore format: a row a code
 export const STREET = {
   BILL_REGISTERED: { exit: 65, what: "the street was a registered community in this period, so the grid operator's allocation is billed instead of the ledger", next: "bill that time with `edso community`, or choose a period outside it" },
-  BILL_UNREGISTERED: { what: "the street was not registered in this period, so buyers would pay twice for shared energy", next: "choose another period; if the homes have agreed to pay all the same, use `edso bill`" },
+  BILL_UNREGISTERED: { what: "the street was not registered in this period, so buyers would pay twice for shared energy", next: "choose a period outside that time" },
   ADDRESS_GRID_ADMIN: { exit: 64, what: "the GridAdmin part of a member address is invalid", next: COPY_ADDRESS },
   ADDRESS_METER: { exit: 64, what: "the meter part of a member address is invalid", next: COPY_ADDRESS },
   ADDRESS_MICROGRID: { exit: 64, what: "the street part of a member address is invalid", next: COPY_ADDRESS },

@@ -6,7 +6,7 @@ import type { Route } from "playwright-core";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openZip } from "../../agent/input/zipArchive.ts";
-import { hourAt, memberIdOfKey } from "../support/accounts/billedStreet.ts";
+import { hourAt } from "../support/accounts/billedStreet.ts";
 import { chargedCents } from "../support/accounts/billSums.ts";
 import { hledger } from "../support/accounts/hledger.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
@@ -34,7 +34,6 @@ import { signIn } from "../support/browser/signIn.ts";
 import { guideReader } from "../support/guides/guideReader.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
-import { keepMismatches } from "../support/storage/keptMismatches.ts";
 
 const WHAT = "a month's accounts in the browser";
 const SELLER = { account: "0001", name: "Sam Seller", iban: "AT611904300234573201" };
@@ -88,7 +87,7 @@ test("a treasurer bills what the meters counted, and settles it by SEPA, transfe
     );
     await payLastBill(tab, inCash);
     await untilFinal(tab, street);
-    await adjustNextBill(tab, street);
+    await adjustNextBill(tab);
     await checkSettled(tab, street);
   }));
 
@@ -297,15 +296,10 @@ async function payLastBill(tab: Tab, { account, cents }: Transfer): Promise<void
   await tab.sees("You have booked 1 payment.");
 }
 
-async function adjustNextBill(tab: Tab, { directory }: MonthGateway): Promise<void> {
-  const period = { from: hourAt("2026-03-10 08:00"), to: hourAt("2026-03-13") };
-  await keepMismatches(join(directory, "data"), [[memberIdOfKey("dep2"), period]]);
+async function adjustNextBill(tab: Tab): Promise<void> {
   await does(tab, "Balances");
   await tab.page.getByTitle(`Bills and payments of ${BUYER.account}`).click();
   await shows(tab, "Set off against: Bill 2");
-  await does(tab, "Bills");
-  await shows(tab, "The grid meter of dep2 probably counted wrongly from 10 Mar 2026 to 12 Mar 2026");
-  await tab.page.getByRole("link", { name: `Enter an adjustment for ${BUYER.account}` }).click();
   await does(
     tab,
     ["Amount including tax", "4,20"],
@@ -315,8 +309,6 @@ async function adjustNextBill(tab: Tab, { directory }: MonthGateway): Promise<vo
   await shows(tab, "The next bill changes by −€4.20");
   await does(tab, "Confirm and save");
   await shows(tab, "The next bill will show an adjustment of −€4.20: <b>Wrong price");
-  await does(tab, "Bills");
-  await tab.sees(`An adjustment in this time is already entered for ${BUYER.account}`);
 }
 
 async function checkSettled(tab: Tab, gateway: MonthGateway): Promise<void> {

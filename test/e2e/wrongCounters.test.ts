@@ -54,12 +54,11 @@ test("the treasurer's restarted gateway warns of another home's meter while that
       const printed = await street.run(
         `bill --all --from 2020-01-01 --to ${to} --draft --json --data ~/oak-1`,
       );
-      const [warning, ...others] = (JSON.parse(printed) as BillsView).counterWarnings ?? [];
-      assert.equal(
-        [warning?.name, warning?.accounts.length, warning?.role, warning?.cause, warning?.isOngoing, others],
-        ["oak-2", 1, "grid", "scale", true, []],
-      );
-      assert.ok(Math.abs((warning?.factor ?? 0) - 0.1) < 0.03, `${warning?.factor}`);
+      const { doubts = [], bills } = JSON.parse(printed) as BillsView;
+      const decided = bills.flatMap(({ bill }) => bill.doubts ?? []);
+      const [doubt, ...others] = [...doubts, ...decided].filter(({ cause }) => cause === "scale");
+      assert.equal(others, []);
+      assert.ok(Math.abs((doubt?.factor ?? 0) - 0.1) < 0.03, `${doubt?.factor}`);
     }),
   ));
 

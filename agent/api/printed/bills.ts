@@ -7,7 +7,7 @@ import * as z from "zod";
 import { CHARGE_KINDS } from "../../core/site/chargeKinds.ts";
 import { finalSettlement } from "./billSettlement.ts";
 import { DOUBTS, pointDirection } from "./community.ts";
-import { type CounterWarning, counterWarnings, days } from "./counterWarnings.ts";
+import { type Doubt, days, decidedDoubt, openDoubts } from "./doubts.ts";
 
 const periodFields = { fromMs: z.int(), toMs: z.int() };
 
@@ -62,7 +62,7 @@ const figures = z.object({
         .object({ number: z.int(), text: z.string(), days: days.optional() })
         .optional()
         .describe(
-          "Present if the issuer entered the line with `edso books adjust`, or, with the number 0, cancelled a bill.",
+          "Present if the issuer entered the line with `edso books adjust`, cancelled a bill (number 0), or decided a doubt (number -1).",
         ),
     }),
   ),
@@ -154,6 +154,7 @@ export const billView = z.object({
   finalSettlement: finalSettlement
     .optional()
     .describe("Absent on a site's bill, and on a street's bill that has only the ledger's settlement."),
+  doubts: z.array(decidedDoubt).optional().describe("The doubts about this bill, and their decisions."),
   cancels: z.int().optional().describe("The number of the cancelled bill, whose period is not charged."),
   followsCommunity: z
     .literal(true)
@@ -304,7 +305,7 @@ export const billsView = z.object({
   schema: z.literal("edso.bills/1"),
   bills: z.array(z.object({ standing, bill: billView })),
   check: crossCheckView.nullable().describe("The reconciliation of all bills. Null without --all."),
-  counterWarnings,
+  doubts: openDoubts,
   lateEnergy: lateEnergy
     .optional()
     .describe(
@@ -316,12 +317,13 @@ export const communityBillsView = z.object({
   schema: z.literal("edso.bills/2"),
   bills: z.array(z.object({ standing, bill: communityBillView })),
   check: z.null(),
+  doubts: openDoubts,
 });
 
 export type BillsView = {
   readonly schema: "edso.bills/1" | "edso.bills/2";
   readonly bills: readonly { readonly standing: z.infer<typeof standing>; readonly bill: Bill }[];
   readonly check: CrossCheck | null;
-  readonly counterWarnings?: readonly CounterWarning[];
+  readonly doubts?: readonly Doubt[];
   readonly lateEnergy?: LateEnergy;
 };

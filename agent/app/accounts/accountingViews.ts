@@ -4,7 +4,7 @@
  */
 
 import type { CrossCheck, LateEnergy } from "../../api/printed/bills.ts";
-import type { CounterWarning } from "../../api/printed/counterWarnings.ts";
+import type { Doubt } from "../../api/printed/doubts.ts";
 import type { SepaOrder, SepaPlanView } from "../../api/printed/sepa.ts";
 import type { Member } from "../../config/stored/communityFile.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
@@ -14,7 +14,6 @@ import type { Statement } from "./bank/statement.ts";
 import type { Payee } from "./payee.ts";
 import type { PaymentBooking, PlannedRow } from "./payments/importPlan.ts";
 import type { SepaPlan } from "./sepa/planSepa.ts";
-import type { SharingWarning } from "./street/billedSharing.ts";
 
 export type AccountsOverview = {
   readonly kind: "site" | "street" | "community";
@@ -78,12 +77,6 @@ export type BillsPreview = {
   readonly otherPeriods: readonly number[];
   /** The accounts for which the run covers late energy. */
   readonly lateEnergy: LateEnergy;
-  /** What a bill charges for late energy beyond the mean price, unless it has been credited. */
-  readonly lateCredits: readonly {
-    readonly account: string;
-    readonly bill: number;
-    readonly cents: number;
-  }[];
   readonly differences: DifferenceList;
   /** Further things to know before the bills are issued. */
   readonly warnings: readonly string[];
@@ -97,10 +90,8 @@ export type BillsPreview = {
   readonly payee: Payee | null;
   /** True if the GridAdmin has not signed for this gateway as a street's treasurer. */
   readonly isUnconfirmed?: boolean;
-  /** Present for bills from a street's ledger. */
-  readonly sharingWarnings?: readonly SharingWarning[];
-  /** The meters that counted wrongly in the time of these bills. Absent for a community. */
-  readonly counterWarnings?: readonly CounterWarning[];
+  /** The doubts for which bills wait. Their accounts have no new bill in this run. */
+  readonly doubts: readonly Doubt[];
 };
 
 export type MovesPreview = {

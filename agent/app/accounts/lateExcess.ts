@@ -1,6 +1,6 @@
 /**
  * Finds what accounts paid for late energy beyond the supplier's mean prices during the outage. The ledger
- * charges the least favourable prices, so the treasurer may want to credit this excess.
+ * charges the least favourable prices, which only a street's final settlement replaces.
  *
  * @source docs/reference/protocol/late-energy.md, "Excess over the mean price"
  */
@@ -10,8 +10,6 @@ import type { Block } from "../../core/ledger/blocks/block.ts";
 import { snapshotAbove } from "../../core/ledger/chain/snapshotPlan.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { policiesIn } from "../../core/ledger/settlement/correct.ts";
-import type { Correction } from "../../core/ledger/settlement/correction.ts";
-import { closingsIn } from "../../core/ledger/settlement/settledTransaction.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { isMemberSigner } from "../../core/ledger/state/transaction.ts";
 import { priceSum, type StepPrice } from "../../core/market/priceRuns.ts";
@@ -22,11 +20,10 @@ import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import type { PriceStep } from "../../core/membership/policy.ts";
-import { laterInterval } from "../../core/metering/interval.ts";
-import { type LatePeriod, latePeriodOf, latePeriodShares } from "../../core/site/tenancy.ts";
+import { type LatePeriod, latePeriodShares } from "../../core/site/tenancy.ts";
 import { readBlocks } from "../ledger/reader/blocks.ts";
 import { keptState, type LedgerStates, stateBefore } from "../ledger/reader/states.ts";
-import type { Accounting } from "./accounting.ts";
+import { type LateEntry, lateEntriesIn } from "./lateEntries.ts";
 import { lateShares } from "./site/balances.ts";
 import { isIn } from "./site/dailySummary.ts";
 import type { OpenAccounts } from "./site/openAccounts.ts";
@@ -40,34 +37,17 @@ export type LateExcess = {
   readonly microCoins: bigint;
 };
 
-/** A correction or an adjustment, with its outage and the interval to which it is posted. */
-type LateEntry = { readonly correction: Correction; readonly outage: LatePeriod; readonly booked: number };
-
 /** The `amount` of `outage` is the excess. */
 type PricedEntry = Omit<LateEntry, "correction"> & { readonly member: MemberId };
 
 type PriceFacts = Parameters<typeof policiesIn>[1];
 
 /**
- * Returns each excess above 0 in the late energy that a period's bills charge. Blocks that are pruned give
- * nothing.
+ * Returns each excess above 0 in the late energy that a period's bills charge. A site bills late energy with the period
+ * in which its outage ended. Blocks that are pruned give nothing.
  *
  * @throws BillingError `BOOKS_UNREADABLE`
  */
-export async function lateExcessIn(accounting: Accounting, period: Period): Promise<readonly LateExcess[]> {
-  if (accounting.kind === "community") return [];
-  if (accounting.kind === "site") return siteLateExcess(accounting.site, period);
-  const { ledger, households, genesis } = accounting.street;
-  return (await excessesFrom(ledger, period, 0))
-    .filter(({ booked }) => isIn(period, booked))
-    .flatMap(({ member, outage }) =>
-      households
-        .filter(({ keys }) => keys.has(member))
-        .map(({ account }) => excessOf(genesis, account, outage)),
-    );
-}
-
-/** Like {@link lateExcessIn}. A site bills late energy with the period in which its outage ended. */
 export async function siteLateExcess(
   { keeper, siteAccounts }: Pick<OpenAccounts, "keeper" | "siteAccounts">,
   period: Period,
@@ -86,7 +66,7 @@ export async function siteLateExcess(
  * Returns the excesses in the blocks from the period's start to at least its end and `lastHeight`. It reads the
  * blocks between two snapshots only if late energy was settled in them.
  */
-async function excessesFrom(
+export async function excessesFrom(
   ledger: LedgerStates,
   period: Period,
   lastHeight: number,
@@ -131,22 +111,6 @@ function withPricesOf({ body }: Block, prices: PriceFacts): PriceFacts {
       series = [...series, { ...content.series, publisher: signer }];
   }
   return { ...prices, policies, series };
-}
-
-export function lateEntriesIn({ header, body }: Block): readonly LateEntry[] {
-  const late = body.late.map(({ signed, correction }) => ({ ...signed, correction, booked: header.from }));
-  const closings = closingsIn(body.transactions).map((closing) => ({ ...closing, booked: header.to }));
-  const arrears = body.intervals.flatMap(({ interval, adjustments = [] }) =>
-    adjustments.map((correction) => {
-      const from = correction.basis?.since ?? interval;
-      const outage = { from, to: laterInterval(interval, 1), start: [], end: [], wh: 0n, amount: 0n };
-      return { correction, outage, booked: interval };
-    }),
-  );
-  const corrections = [...late, ...closings].map(({ reading, correction, booked }) => {
-    return { correction, outage: latePeriodOf(reading, correction), booked };
-  });
-  return [...corrections, ...arrears];
 }
 
 /** Returns the entry with its excess, or nothing if it has none. */

@@ -86,11 +86,7 @@ export function communityAccounting(community: Community): CommunityAccounting {
 async function billsPlan(accounting: Accounting, community: Community, order: BillOrder): Promise<BillsPlan> {
   const named = order.named?.map((text) => recipientAccount(accounting, text));
   const accounts: readonly SiteAccount[] = named ? [...new Set(named)] : accounting.recipients;
-  const run = await planMemberBills(
-    community,
-    { ...order, accounts, nowMs: community.nowMs() },
-    order.accepted ?? [],
-  );
+  const run = await planMemberBills(community, { ...order, accounts, nowMs: community.nowMs() });
   const bills = run.bills.map(({ standing, bill }) => ({ standing, bill }));
   const figures = ledgerFigures(run);
   const { boughtWh, soldWh } = run.drafted.allIn(run.period);

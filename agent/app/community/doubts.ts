@@ -1,58 +1,49 @@
 /**
- * Refuses bills from doubtful values, unless the treasurer has accepted the doubt.
+ * Finds the doubts about a community's new bills.
  *
- * @source docs/reference/community.md, "Checks"
+ * @source docs/reference/doubts.md, "Causes"
  */
 
 import { isDeepStrictEqual } from "node:util";
 import type { Bill } from "../../api/printed/bills.ts";
-import type { Doubt } from "../../api/printed/community.ts";
-import { msg } from "../../input/message.ts";
-import type { Drafts, Run, RunBill, RunRequest } from "../accounts/bills/planRun.ts";
+import type { Drafts, RunBill, RunRequest } from "../accounts/bills/planRun.ts";
 import { issuedPart, type Part } from "../accounts/bills/runParts.ts";
+import { addFinding, type Findings, UNKNOWN_SIZE } from "../accounts/doubts/findings.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
-import { CommunityError } from "./communityError.ts";
-import { spanText } from "./days.ts";
-import { daysOfPart } from "./draftMemberBill.ts";
-import type { AllEnergy } from "./memberEnergy.ts";
 
 /** The values of a part that a new bill charges, wholly or as a difference. */
 type Source = { readonly part: Part; readonly origin: Bill["operator"] };
 
-/**
- * Returns the bills of a run. One that makes up for an earlier bill also states that time's files and doubts.
- *
- * @throws CommunityError `COMMUNITY_DOUBTFUL`
- */
-export async function withAcceptedDoubts(
+export async function communityFindings(
   community: Community,
-  { bills, drafted }: Run<Drafts & { allIn(part: Part): AllEnergy }>,
-  accepted: readonly Doubt[],
-  { corrects, cancels }: RunRequest,
+  { bills, drafted }: { readonly bills: readonly RunBill[]; readonly drafted: Drafts },
+  { cancels }: RunRequest,
+): Promise<Findings> {
+  const findings: Findings = new Map();
+  for (const one of bills.filter(({ standing }) => standing === "new")) {
+    const repeated = cancels === undefined ? null : await chargedBill(community, one.part);
+    const sources = await sourcesOf(community, one, drafted);
+
+    for (const { part, origin } of sources.filter((source) => needsDecision(source, one, repeated))) {
+      const wh = BigInt(origin?.points.reduce((sum, point) => sum + point.wh, 0) ?? 0);
+      for (const cause of origin?.doubts ?? [])
+        addFinding(findings, one.part, { from: part.from, to: part.to, cause, ...UNKNOWN_SIZE, wh });
+    }
+  }
+  return findings;
+}
+
+/** Returns the bills of a run. One that makes up for an earlier bill also states that time's files and doubts. */
+export async function withEarlierSources(
+  community: Community,
+  { bills, drafted }: { readonly bills: readonly RunBill[]; readonly drafted: Drafts },
 ): Promise<readonly RunBill[]> {
   const stated = [] as RunBill[];
-  const open = new Map<string, Doubt>();
   for (const one of bills) {
     const sources = one.standing === "new" ? await sourcesOf(community, one, drafted) : [];
-    const repeated = cancels === undefined ? null : await chargedBill(community, one.part);
-    for (const { part, origin } of sources.filter((source) => needsAcceptance(source, one, repeated)))
-      for (const [kind, text] of drafted.allIn(part).doubts)
-        if (origin?.doubts.includes(kind) && !accepted.includes(kind))
-          open.set(`${text} ${spanText(daysOfPart(community, part))}`, kind);
     stated.push(sources.length > 1 ? { ...one, bill: withSources(one.bill, sources) } : one);
   }
-  const kinds = [...new Set(open.values())];
-  if (kinds.length === 0) return stated;
-  throw new CommunityError("COMMUNITY_DOUBTFUL", {
-    why: [...open.keys()].join("; "),
-    fix:
-      cancels === undefined
-        ? msg`import a corrected file; or add ${kinds.map((kind) => `--accept ${kind}`).join(" ")}, which the bills then state`
-        : msg`import a corrected file first`,
-    // The web UI repeats the request with these.
-    doubts: [...accepted, ...kinds].join(" "),
-    corrects,
-  });
+  return stated;
 }
 
 /**
@@ -60,7 +51,7 @@ export async function withAcceptedDoubts(
  *
  * @param repeated the bill whose values were accepted before, if a cancellation or its undoing repeats it
  */
-function needsAcceptance({ part, origin }: Source, own: RunBill, repeated: Bill | null): boolean {
+function needsDecision({ part, origin }: Source, own: RunBill, repeated: Bill | null): boolean {
   if (part !== own.part) return part.kept?.cancels === undefined;
   return own.bill.cancels === undefined && !(repeated && isDeepStrictEqual(repeated.operator, origin));
 }

@@ -5,11 +5,11 @@
  */
 
 import type { Bill } from "../../api/printed/bills.ts";
-import type { Doubt } from "../../api/printed/community.ts";
 import { groupsOf } from "../../base/groupsOf.ts";
 import { mapPausably, withPauses } from "../../base/pausable.ts";
 import { type BankDetailsByAccount, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { gatewayOf } from "../../config/stored/communityFile.ts";
+import { readDecisions } from "../../config/stored/decisionsFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { intervalIndex } from "../../core/units.ts";
 import { firstNumberOf } from "../../input/billNumbers.ts";
@@ -29,7 +29,13 @@ import {
   carriedWarnings,
   readOtherBills,
 } from "../accounts/bills/otherSource.ts";
-import { type Drafts, planRun, type Run, type RunRequest } from "../accounts/bills/planRun.ts";
+import {
+  type BillSource,
+  type Drafts,
+  planRun,
+  type Run,
+  type RunRequest,
+} from "../accounts/bills/planRun.ts";
 import { type Part, without } from "../accounts/bills/runParts.ts";
 import { byAccount, type Since } from "../accounts/books/accountRecords.ts";
 import { taxedAdjustments } from "../accounts/books/adjustmentTax.ts";
@@ -37,7 +43,7 @@ import { type BasisInputs, changedBefore, changesSince } from "./billBasis.ts";
 import { accountsOf, type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
 import { type DaySpan, dateOfDay, dayAt, spanText } from "./days.ts";
-import { withAcceptedDoubts } from "./doubts.ts";
+import { communityFindings, withEarlierSources } from "./doubts.ts";
 import { daysOfPart, draftMemberBill } from "./draftMemberBill.ts";
 import { daysBeforeBills } from "./earlierDays.ts";
 import { type AllEnergy, heldDays, type PointEnergy } from "./memberEnergy.ts";
@@ -62,14 +68,12 @@ const MAX_NAMED_FAULTS = 5;
 /**
  * Plans the bills of whole days that have ended, without saving them.
  *
- * @param accepted the doubts that the treasurer has accepted
- * @throws CommunityError `COMMUNITY_INCOMPLETE`, `COMMUNITY_DOUBTFUL`,
+ * @throws CommunityError `COMMUNITY_INCOMPLETE`,
  *   `COMMUNITY_NO_PRICE`, `COMMUNITY_PERIOD`, `COMMUNITY_BILLED_TWICE`; and as {@link planRun}
  */
 export async function planMemberBills(
   community: Community,
   asked: RunRequest,
-  accepted: readonly Doubt[],
 ): Promise<Run<CommunityDrafts>> {
   const { dataDirectory, issued, members, time } = community;
   const days = wholeDaysOf(community, asked);
@@ -84,7 +88,7 @@ export async function planMemberBills(
   );
 
   const inputs = await memberInputs(community);
-  const source = {
+  const source: BillSource<CommunityDrafts> = {
     ...(early &&
       isFirstRun && { earlier: early.months.flatMap((month) => without(periodOf(month), excluded)) }),
     excludedBefore: () => excluded,
@@ -94,6 +98,8 @@ export async function planMemberBills(
     staysOf: (account: string) => (members[account]?.holdings ?? []).map(heldDays).map(periodOf),
     draft: (parts: readonly Part[], _: Period, compared: readonly Part[]) =>
       drafts(inputs, parts, compared, request),
+    decisions: await readDecisions(dataDirectory),
+    findDoubts: (planned) => communityFindings(community, planned, request),
   };
   const run = await planRun(source, request);
 
@@ -105,7 +111,7 @@ export async function planMemberBills(
     run.drafted.warnings.add(
       msg`the imported energy ${spanText(early)} has no bills; bill those days, or enter the first day of the accounts under Details`,
     );
-  return { ...run, bills: await withAcceptedDoubts(community, run, accepted, request) };
+  return { ...run, bills: await withEarlierSources(community, run) };
 }
 
 /** Lists a community's bills that no longer match their inputs. */

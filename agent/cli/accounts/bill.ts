@@ -1,20 +1,15 @@
 /** `edso bill`: creates the bills of a street, a site or a community for a period. */
 
-import { Command, Option } from "commander";
+import { Command } from "commander";
 import type { BillsView } from "../../api/printed/bills.ts";
-import type { Doubt } from "../../api/printed/community.ts";
+import { BillingError } from "../../app/accounts/billingError.ts";
 import { asDrafts, assertIssuable, type BillsPlan } from "../../app/accounts/bills/billsPlan.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { print } from "../shared/terminal/print.ts";
 import { withAccountsOptions, withSession } from "./accountsSession.ts";
-import {
-  billPlanLines,
-  cancellationNotes,
-  counterWarningTexts,
-  settingsWarnings,
-  sharingWarningTexts,
-} from "./billText.ts";
+import { billPlanLines, cancellationNotes, settingsWarnings } from "./billText.ts";
+import { doubtLines } from "./doubtText.ts";
 import { periodOptions, withSettledPeriod } from "./optionValues.ts";
 import { type AccountsFlags, confirm, printLines, type Session, warn } from "./session.ts";
 import { writeBills, writePrivateFiles } from "./writeBills.ts";
@@ -26,10 +21,7 @@ type Flags = AccountsFlags &
     readonly draft?: boolean;
     readonly correct?: boolean;
     readonly replace?: boolean;
-    readonly accept?: readonly Doubt[];
   };
-
-const DOUBTS: readonly Doubt[] = ["provisional", "imbalance"];
 
 export function billCommand(dependencies: CliDependencies): Command {
   return withSettledPeriod(withAccountsOptions(new Command()))
@@ -39,11 +31,6 @@ export function billCommand(dependencies: CliDependencies): Command {
     .option("--draft", "create unnumbered drafts and sign nothing")
     .option("--correct", "issue corrected bills to replace outdated ones")
     .option("--replace", "like --correct, and also replace bills whose issuer, IBAN or texts have changed")
-    .addOption(
-      new Option("--accept <doubts...>", "bill a community's values although they are doubtful").choices(
-        DOUBTS,
-      ),
-    )
     .action((named: readonly string[], flags: Flags) => {
       if (named.length > 0 === (flags.all === true))
         throw usageError(
@@ -60,21 +47,18 @@ async function bill(session: Session, named: readonly string[], flags: Flags): P
   const { accounting, dependencies } = session;
   const { out, all = false } = flags;
   if (accounting.kind === "street") warn(session, ignoredKeyWarnings(flags));
-  if (accounting.kind !== "community" && flags.accept !== undefined)
-    throw usageError("--accept applies only to a community", "leave it out");
   const plan = await accounting.planBills({
     named: all ? undefined : named,
     period: periodOptions(session, flags),
     corrects: flags.correct === true || flags.replace === true,
     replaces: flags.replace,
-    accepted: flags.accept,
     mayOmitIssuer: true,
-    mayBeUnregistered: true,
   });
   const bills = flags.draft ? asDrafts(plan) : plan.bills;
   printLines(session, billPlanLines(session, { ...plan, bills }, all));
-  const { counterWarnings = [], lateEnergy } = plan.preview;
-  warn(session, [...sharingWarningTexts(plan.preview), ...counterWarningTexts(counterWarnings)]);
+  const { doubts, lateEnergy } = plan.preview;
+  if (doubts.length > 0)
+    printLines(session, [...doubtLines(session, doubts), `next: ${decisionAdvice(flags)}`]);
   if (accounting.kind === "community" && flags.json) warn(session, plan.preview.warnings);
   if (flags.json) warn(session, [...plan.preview.differences.texts, ...cancellationNotes(bills)]);
   if (accounting.kind === "site" && !(flags.draft && flags.json))
@@ -92,10 +76,17 @@ async function bill(session: Session, named: readonly string[], flags: Flags): P
     schema: accounting.kind === "community" ? "edso.bills/2" : "edso.bills/1",
     bills,
     check: all ? (plan.onLedger?.check ?? null) : null,
-    ...(counterWarnings.length > 0 && { counterWarnings }),
+    ...(doubts.length > 0 && { doubts }),
     ...(lateEnergy.length > 0 && { lateEnergy }),
   };
   print(flags, dependencies, view, () => "");
+  if (doubts.length > 0 && !flags.draft) throw new BillingError("BILLS_WAIT");
+}
+
+function decisionAdvice({ from, to, correct, replace }: Flags): string {
+  const quoted = (text: string) => (text.includes(" ") ? `"${text}"` : text);
+  const run = `--from ${quoted(from)} --to ${quoted(to)}${replace ? " --replace" : correct ? " --correct" : ""}`;
+  return `run \`edso books decide DOUBT ${run} --accept\`, or use --keep, --credit AMOUNT or --charge AMOUNT; --all in place of DOUBT decides all`;
 }
 
 async function issue(session: Session, { bills, commit, onLedger }: BillsPlan): Promise<void> {

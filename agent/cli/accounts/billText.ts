@@ -1,7 +1,6 @@
 /** Formats a plan of bills for the terminal. */
 
 import type { CrossCheck } from "../../api/printed/bills.ts";
-import type { CounterWarning } from "../../api/printed/counterWarnings.ts";
 import type { BillsPreview } from "../../app/accounts/accountingViews.ts";
 import type { BillsPlan } from "../../app/accounts/bills/billsPlan.ts";
 import { openCents } from "../../app/accounts/document/billDocument.ts";
@@ -9,19 +8,9 @@ import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
 import { type BillSettings, missingSettings } from "../../config/policy/billSettings.ts";
 import { kwhText } from "../../core/units.ts";
 import { printedNumber } from "../../input/billNumbers.ts";
-import { laterDate } from "../../input/calendar.ts";
 import { figureTable } from "../shared/terminal/text.ts";
 import { bookingLines } from "./money.ts";
 import { centsText, partyText, payeeLines, type Session } from "./session.ts";
-
-const SHARING_WARNINGS = {
-  unanswered:
-    "the street had not said how shared energy leaves the supplier's bill; without one joint connection, buyers may pay for it twice; answer with `edso tariff set --sharing`",
-  unregistered:
-    "the street was not registered in this period, so the suppliers have also billed the shared energy; with these bills, buyers pay for it twice",
-  followsCommunity:
-    "these bills leave out the ledger's charges for the street's time as a community; a home's first bill also leaves out all time before that, which you can bill separately",
-} as const;
 
 const RECIPIENT_COMMANDS = {
   site: "site tenant",
@@ -38,47 +27,12 @@ export function billPlanLines(
   const { settings } = session.accounting;
   const check = onLedger ? siteCheckLines(settings, onLedger.check) : streetCheckLines(settings, preview);
   return [
-    ...billLines(session, bills),
+    ...(bills.length === 0 && preview.doubts.length > 0 ? [] : billLines(session, bills)),
     ...(isAll ? check : []),
     ...bookingLines(session, onLedger?.steps ?? []),
     ...payeeLines(preview.payee),
     ...notes(session, bills, preview).map((note) => `note: ${note}`),
   ];
-}
-
-/** Says why a street's ledger may not show what its homes owe. */
-export function sharingWarningTexts({ sharingWarnings = [] }: BillsPreview): readonly string[] {
-  return sharingWarnings.map((kind) => SHARING_WARNINGS[kind]);
-}
-
-/** Says whose meter counted wrongly, when and why, and how to make up for it. */
-export function counterWarningTexts(warnings: readonly CounterWarning[]): readonly string[] {
-  return warnings.map(({ name, accounts, role, cause, factor, days, isOngoing, adjusted, toAdjust }) => {
-    const causes = {
-      scale:
-        factor === 0
-          ? "it missed some energy, but nothing is owed unless `edso status --json` on its gateway still lists the period"
-          : `its counters have the wrong scale, and count about ${factor} times the true energy`,
-      direction: "its counters or its power have the wrong direction",
-      exchanged: "its import and export counters have changed places",
-    };
-    const owner = accounts.length === 0 ? name : `${name} (account ${accounts.join(", ")})`;
-    const last = laterDate(days.to, -1);
-    const time = isOngoing
-      ? `has disagreed with its own power since ${days.from}`
-      : `disagreed with its own power ${last === days.from ? `on ${last}` : `from ${days.from} to ${last}`}`;
-    const account = accounts.length === 1 ? accounts[0] : "ACCOUNT";
-    return [
-      `the ${role} meter of ${owner} ${time}, so the bills may be wrong`,
-      `probably ${causes[cause]}`,
-      isOngoing && "have the meter or its definition corrected",
-      adjusted.length > 0 && `account ${adjusted.join(", ")} already has an adjustment in this time`,
-      toAdjust &&
-        `the bills follow the signed readings, so enter the difference with \`edso books adjust ${account} --from ${toAdjust.from} --to ${toAdjust.to} --charge AMOUNT --text REASON\`, or with --credit`,
-    ]
-      .filter(Boolean)
-      .join("; ");
-  });
 }
 
 /** Names the settings that new bills would lack. They are issued all the same. */
@@ -166,7 +120,6 @@ function notes(
     warnings,
     differences,
     lateEnergy,
-    lateCredits,
     isUnconfirmed,
   }: BillsPreview,
 ): readonly string[] {
@@ -185,10 +138,6 @@ function notes(
     ...differences.texts,
     ...cancellationNotes(bills),
     lateEnergy.length > 0 && lateEnergyNote(lateEnergy),
-    ...lateCredits.map(
-      ({ account, bill, cents }) =>
-        `account ${account} pays ${centsText(accounting.settings, cents)} more for late energy than at the mean price; once the bill is issued, \`edso books adjust ${account} --bill ${printed(bill)} --late-energy\` credits that`,
-    ),
     isUnconfirmed === true &&
       "the households' gateways ask for no payment until the GridAdmin has confirmed this one with `edso street treasurer take-over`",
     unnamed.length > 0 && `no recipient is set for ${unnamed.join(", ")}; use ${command}`,

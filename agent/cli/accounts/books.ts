@@ -6,6 +6,7 @@ import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { withSession } from "./accountsSession.ts";
 import { adjustCommand } from "./booksAdjust.ts";
 import { closeCommand } from "./booksClose.ts";
+import { decideCommand } from "./booksDecide.ts";
 import { eraseCommand } from "./booksErase.ts";
 import { historyCommand, undoCommand } from "./booksHistory.ts";
 import { itemsCommand } from "./booksItems.ts";
@@ -16,6 +17,7 @@ import { assignCommand, rowsCommand } from "./booksRows.ts";
 export function booksCommand(dependencies: CliDependencies): Command {
   return new Command()
     .addCommand(itemsCommand(dependencies))
+    .addCommand(decideCommand(dependencies))
     .addCommand(adjustCommand(dependencies))
     .addCommand(rowsCommand(dependencies))
     .addCommand(assignCommand(dependencies))

@@ -2,7 +2,6 @@
 
 import { Command, Option } from "commander";
 import type { Days } from "../../app/accounts/accounting.ts";
-import { planLateCredit } from "../../app/accounts/books/lateCredits.ts";
 import { planAdjustment, typedBillNumber } from "../../app/accounts/books/planAdjustment.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
 import { usageError } from "../../app/failures/appError.ts";
@@ -23,7 +22,6 @@ import {
 type Flags = AccountsFlags &
   Partial<Readonly<Record<"credit" | "charge" | "text" | "bill" | "from" | "to", string>>> & {
     readonly sale?: boolean;
-    readonly lateEnergy?: boolean;
   };
 
 export function adjustCommand(dependencies: CliDependencies): Command {
@@ -37,12 +35,6 @@ export function adjustCommand(dependencies: CliDependencies): Command {
     .option("--from <day>", "first day that this corrects; it gives the tax rate")
     .option("--to <day>", "first day after those that this corrects")
     .option("--sale", "it changes what the recipient sold, and not what it bought")
-    .addOption(
-      new Option(
-        "--late-energy",
-        "credit what --bill charged for late energy beyond the mean price",
-      ).conflicts(["credit", "charge", "text", "sale", "from", "to"]),
-    )
     .option("--yes", "do not ask for confirmation")
     .action((named: string, flags: Flags) =>
       withSession(flags, dependencies, (session) => adjust(session, named, flags).catch(asUsageError)),
@@ -54,21 +46,17 @@ async function adjust(session: Session, named: string, flags: Flags): Promise<vo
   const account = namedAccount(session, named);
   const forBill =
     flags.bill === undefined ? undefined : await typedBillNumber(accounting, account, flags.bill);
-  if (flags.lateEnergy && forBill === undefined)
-    throw usageError("--late-energy needs a bill", "add --bill NUMBER");
   const text = flags.text ?? "";
   const isSale = flags.sale === true;
   const days = daysOf(session, flags);
-  const { preview, commit } = flags.lateEnergy
-    ? await planLateCredit(accounting, account, forBill ?? 0)
-    : await planAdjustment(accounting, {
-        account,
-        forBill,
-        days,
-        text,
-        isSale,
-        amount: amountOf(session, flags),
-      });
+  const { preview, commit } = await planAdjustment(accounting, {
+    account,
+    forBill,
+    days,
+    text,
+    isSale,
+    amount: amountOf(session, flags),
+  });
   const amount = centsText(accounting.settings, Math.abs(preview.cents));
   printLines(session, [
     `${preview.cents < 0 ? "credit" : "charge"} ${amount} to ${partyText(session, account)}, including ${preview.taxPercent} % tax`,

@@ -98,7 +98,7 @@ function verdictLines(street: StreetAccounts, bill: Bill, differences: bigint): 
     ...(offLedger === 0
       ? []
       : [
-          `of this balance, ${centsText(street.settings, offLedger)} comes from ${earlier}fees, adjustments or a change of currency, which the ledger does not determine`,
+          `of this balance, ${centsText(street.settings, offLedger)} comes from ${earlier}fees, adjustments, decisions about doubts or a change of currency, which the ledger does not determine`,
         ]),
   ];
 }

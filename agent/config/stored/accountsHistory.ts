@@ -67,7 +67,7 @@ const action = z
     /** A site's supplier has invoiced the intervals `[from, to)`. */
     z.object({ kind: z.literal("invoice"), from: z.int(), to: z.int() }),
     z.object({ kind: z.enum(["year-closed", "year-opened"]), year: z.int() }),
-    z.object({ kind: z.literal("adjustment"), number: z.int() }),
+    z.object({ kind: z.enum(["adjustment", "decision"]), number: z.int() }),
     z.object({ kind: z.literal("bills"), first: z.int(), last: z.int(), cancels: z.int().optional() }),
     z.object({ kind: z.enum(["sepa", "sepa-cancel"]), number: z.int(), accounts: z.array(z.string()) }),
     z.object({ kind: z.enum(["operator-files", "withdrawal"]), imports: z.array(z.int()) }),

@@ -24,7 +24,7 @@ const adjustment = z.object({
   forBill: z.int().optional(),
   /** The days that it corrects. `to` is the day after the last one. */
   days: z.object({ from: z.iso.date(), to: z.iso.date() }).optional(),
-  /** Identifies the outages whose excess it credits, so that none is credited twice. */
+  /** Up to release 0.5.0, it identifies the outages whose excess the adjustment credits. */
   outages: z.array(z.string()).optional(),
   /** Absent up to release 0.4.0, where an adjustment was the only way to apply a change within a bill's period. */
   isAdditional: z.literal(true).optional(),

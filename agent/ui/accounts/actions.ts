@@ -112,6 +112,11 @@ export class ScreenActions {
     if (progress.value === null) this.run(() => this.#make(open, key, success));
   }
 
+  /** Makes a change whose effect the screen already shows, and leaves the open review in place. */
+  make(asked: ChangeRequest, password: AdminKey, success: Success): void {
+    if (progress.value === null) this.run(async () => this.#make(await planned(asked), password, success));
+  }
+
   /** Stores details at once, or opens their review if they need the password and this tab does not have it. */
   saveDetails(asked: ChangeRequest, success: Success, password: AdminKey | null = null): void {
     const edits = this.#edits;

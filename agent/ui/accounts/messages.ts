@@ -60,6 +60,12 @@ export function instantText(rfc3339: string): string {
   return instants(Date.parse(rfc3339));
 }
 
+/** Formats an instant in the time zone of the accounts. */
+export function timeText(atMs: number): string {
+  const timeZone = latestAccounts.value?.timeZone ?? "UTC";
+  return dateText({ dateStyle: "medium", timeStyle: "short", timeZone })(atMs);
+}
+
 export function dayAfter(day: string, count = 1): string {
   return new Date(Date.parse(day) + count * DAY_MS).toISOString().slice(0, day.length);
 }

@@ -1,7 +1,6 @@
 /** Schemas for the requests of the accounts screens. They bound the input, and the billing code validates it. */
 
 import * as z from "zod";
-import { DOUBTS } from "../../api/printed/community.ts";
 import { columnMapping } from "../../config/stored/bankImportsFile.ts";
 import { storedMember } from "../../config/stored/communityFile.ts";
 import { ENCODINGS } from "../../files/textEncoding.ts";
@@ -14,12 +13,13 @@ const day = z.iso.date().refine((date) => date.startsWith("2"));
 const days = z.object({ from: day, to: day }).refine(({ from, to }) => from < to);
 const dates = z.enum(["dmy", "mdy"]).optional();
 const encoding = z.enum(ENCODINGS).optional();
-const accepted = z.array(z.enum(DOUBTS)).max(DOUBTS.length).optional();
+const run = { days, corrects: z.boolean(), replaces: z.boolean().optional() };
 const page = z.int().min(0).optional();
 /** The base64 form of a key file. */
 const MAX_KEY_CHARACTERS = 16_000;
 const MAX_REPEATED_MAILS = 5_000;
 const MAX_MEMBER_ROWS = 1_000;
+const MAX_DOUBTS = 5_000;
 const MAX_SHARES = 1_000;
 const MAX_HISTORY_ENTRIES = 10_000;
 
@@ -62,12 +62,15 @@ const memberForm = z.union([
 
 /** A change that is reviewed before it is made. `upload` is the id that the upload of a file has returned. */
 export const changeRequest = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("bills"), ...run }),
   z.object({
-    kind: z.literal("bills"),
-    days,
-    corrects: z.boolean(),
-    replaces: z.boolean().optional(),
-    accepted,
+    kind: z.literal("decision"),
+    ...run,
+    ids: z.array(key).min(1).max(MAX_DOUBTS),
+    choice: z.enum(["accept", "keep", "credit", "charge"]),
+    /** Only a credit or a charge uses it. */
+    amount: text,
+    isAlways: z.boolean(),
   }),
   z.object({
     kind: z.literal("import"),
@@ -103,7 +106,6 @@ export const changeRequest = z.discriminatedUnion("kind", [
     isCredit: z.boolean(),
     isSale: z.boolean(),
   }),
-  z.object({ kind: z.literal("late-credit"), account: key, bill: z.int().min(1) }),
   /** Sends the bills of these days by e-mail, or the reminders if there are none. */
   z.object({ kind: z.literal("mail"), days: days.nullable(), again: z.array(key).max(MAX_REPEATED_MAILS) }),
   /** Without shares, the row belongs to no account. An empty amount stands for the rest of the row. */
@@ -151,14 +153,7 @@ export const batchRequest = z.object({ id: key });
 
 export const downloadRequest = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("bill"), number: z.int().min(1) }),
-  z.object({
-    kind: z.literal("drafts"),
-    days,
-    corrects: z.boolean(),
-    replaces: z.boolean().optional(),
-    accepted,
-    account: key.optional(),
-  }),
+  z.object({ kind: z.literal("drafts"), ...run, account: key.optional() }),
   z.object({ kind: z.enum(["pdf", "zip", "bookkeeping"]), days }),
   z.object({ kind: z.literal("sepa"), id: key }),
   z.object({ kind: z.literal("journal") }),

@@ -62,6 +62,7 @@ export async function accountsState(accounting: Accounting): Promise<StoredState
     damage: damage.map(refusalOf),
     currency: settings.currency,
     digits: settings.digits,
+    timeZone: settings.timeZone,
     numbering: await issuedNumbering({ ...issued, entries: [...issued.entries, ...waitingBills] }),
     today: todayOf(accounting),
     details: billingDetailsOf(settings, todayOf(accounting)),

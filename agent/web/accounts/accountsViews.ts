@@ -12,6 +12,7 @@ import type {
   PaymentPreview,
   SepaPreview,
 } from "../../app/accounts/accountingViews.ts";
+import type { DecisionPreview } from "../../app/accounts/doubts/planDecision.ts";
 import type { MailServerView } from "../../app/accounts/mail/mailServer.ts";
 import type { MailPlan } from "../../app/accounts/mail/planMail.ts";
 import type { DeletionPreview } from "../../app/accounts/treasury/planDeletion.ts";
@@ -53,6 +54,7 @@ export type AccountsState = Omit<AccountsOverview, "accounts"> & {
   readonly damage: readonly JobRefusal[];
   readonly currency: string | null;
   readonly digits: number;
+  readonly timeZone: string;
   readonly numbering: Numbering;
   readonly today: string;
   /** What confirms a signature: the owner's password if the gateway stores the key, or else the key file. */
@@ -91,6 +93,7 @@ export type AccountsState = Omit<AccountsOverview, "accounts"> & {
 /** The preview of each kind of change. */
 export type Previews = {
   readonly bills: BillsPreview;
+  readonly decision: DecisionPreview;
   readonly import: ImportPreview;
   readonly payment: PaymentPreview;
   readonly move: MovesPreview;
@@ -101,7 +104,6 @@ export type Previews = {
   readonly "operator-file": OperatorImportPreview;
   readonly sepa: SepaPreview;
   readonly adjustment: AdjustmentPreview;
-  readonly "late-credit": AdjustmentPreview;
   readonly mail: MailPlan["preview"];
   readonly assign: readonly string[];
   readonly cash: readonly string[];

@@ -3,13 +3,13 @@
 import type { Accounting, Days } from "../../app/accounts/accounting.ts";
 import type { MovesPreview, SepaPreview } from "../../app/accounts/accountingViews.ts";
 import { centsOf } from "../../app/accounts/bills/figures.ts";
-import { planLateCredit } from "../../app/accounts/books/lateCredits.ts";
 import {
   type AdjustmentRequest,
   planAdjustment,
   typedBillNumber,
 } from "../../app/accounts/books/planAdjustment.ts";
 import { planYearEnd } from "../../app/accounts/books/planYearEnd.ts";
+import { planDecision } from "../../app/accounts/doubts/planDecision.ts";
 import { EntryError, entered } from "../../app/accounts/entryError.ts";
 import { planErasure } from "../../app/accounts/erasure/planErasure.ts";
 import { planUndo, type UndoPlan } from "../../app/accounts/history/planUndo.ts";
@@ -52,6 +52,8 @@ export async function planChange(
   switch (change.kind) {
     case "bills":
       return billsPlan(accounting, change).then((plan) => reviewed(plan, plan.onLedger !== null));
+    case "decision":
+      return reviewed(await decisionPlan(accounting, change), false);
     case "import":
       return (await import("./planBankImport.ts")).planBankImport(accounting, change, sources);
     case "payment":
@@ -71,8 +73,6 @@ export async function planChange(
       return reviewed(await sepaPlan(accounting, change), false);
     case "adjustment":
       return reviewed(await adjustmentPlan(accounting, change), false);
-    case "late-credit":
-      return reviewed(await lateCreditPlan(accounting, change), false);
     case "mail":
       return reviewed(await mailPlan(accounting, change, sources), false);
     case "undo":
@@ -107,15 +107,37 @@ function notOffered(): never {
 
 async function billsPlan(
   accounting: Accounting,
-  { days, corrects, replaces, accepted }: Extract<ChangeRequest, { kind: "bills" }>,
+  { days, corrects, replaces }: Extract<ChangeRequest, { kind: "bills" }>,
 ) {
   const plan = await accounting.planBills({
     period: accounting.periodOf(days),
     corrects,
     replaces,
-    accepted,
   });
   return missingSettings(accounting.settings).length === 0 ? plan : { ...plan, commit: notOffered };
+}
+
+/** A typed amount can lead to a payout, so it needs the password, as an adjustment does. */
+async function decisionPlan(
+  accounting: Accounting,
+  {
+    days,
+    corrects,
+    replaces,
+    ids,
+    choice,
+    amount: typed,
+    isAlways,
+  }: Extract<ChangeRequest, { kind: "decision" }>,
+): Promise<AnyPlan> {
+  const request = { order: { period: accounting.periodOf(days), corrects, replaces }, ids, isAlways };
+  if (choice === "accept" || choice === "keep")
+    return planDecision(accounting, { ...request, amount: choice });
+
+  const size = entered("amount", parseAmount(typed, accounting.settings.currency));
+  if (size <= 0n) throw new EntryError("ENTRY_INVALID", { field: "amount" });
+  const plan = await planDecision(accounting, { ...request, amount: choice === "credit" ? -size : size });
+  return { ...plan, needsPassword: true };
 }
 
 /** What signs nothing can still bring back an IBAN or a credit, and so needs the password. */
@@ -179,13 +201,6 @@ async function adjustmentPlan(
     ...(await planAdjustment(accounting, await typedAdjustment(accounting, change))),
     needsPassword: true,
   };
-}
-
-function lateCreditPlan(
-  accounting: Accounting,
-  { account, bill }: Extract<ChangeRequest, { kind: "late-credit" }>,
-) {
-  return planLateCredit(accounting, existingAccount(accounting, account), bill);
 }
 
 function typedPayment(

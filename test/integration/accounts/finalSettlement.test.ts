@@ -206,12 +206,12 @@ test("energy that flowed in a community is on no bill, although it arrives after
   assert.equal(charges[1], charges[0]);
 });
 
-test("the last bills before a community name what arrived after its start", () =>
+test("the last bills before a community wait for what arrived after its start", () =>
   withTreasurer(
     async ({ ok }) => {
       // The 2 kWh that dep2 bought cost 0.21 each, plus a fee of 0.005.
       const text = (await ok(`bill --all ${days(1, 3)} --draft`)).replace(/\s+/g, " ");
-      assert.match(text, /no bill will include 0\.43 for late energy[^`]*`edso books adjust 0002`/);
+      assert.match(text, /0002 dep2 .* after-community 2\.000 charge 0\.43/);
     },
     { ...LATE, transactions: answered("registered") },
   ));

@@ -4,10 +4,9 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { invoiceBookings, supplierReceived } from "../../../agent/app/accounts/bills/invoice.ts";
-import { lateExcessIn, siteLateExcess } from "../../../agent/app/accounts/lateExcess.ts";
+import { excessesFrom, siteLateExcess } from "../../../agent/app/accounts/lateExcess.ts";
 import { Bookkeeper } from "../../../agent/app/accounts/site/bookkeeper.ts";
 import { usageOf } from "../../../agent/app/accounts/site/usage.ts";
-import { streetAccounting } from "../../../agent/app/accounts/street/streetAccounting.ts";
 import { readStreetAccounts } from "../../../agent/app/accounts/street/streetAccounts.ts";
 import { signPolicy } from "../../../agent/app/prices/signPolicy.ts";
 import { balanceOf } from "../../../agent/core/market/accounts.ts";
@@ -23,7 +22,7 @@ import { headStateOf } from "../../support/streets/agedStreet.ts";
 
 const test = suite("the excess of late energy");
 
-test("three unread days with two extreme market prices cost what 11 kW allow, and the treasurer sees the excess", () =>
+test("three unread days with two extreme market prices cost what 11 kW allow, with their excess", () =>
   withBilledStreet({ from: "2026-06-09 08:00", until: "2026-06-09 10:00" }, (billed) =>
     withTemporaryDirectory(async (dataDirectory) => {
       const { clock, context } = billed.street;
@@ -69,27 +68,23 @@ test("three unread days with two extreme market prices cost what 11 kW allow, an
 
       const agent = agentClient(join(dataDirectory, "agent.sock"));
       const ledger = { ...agent, head: async () => (await agent.status()).ledger, history: agent };
-      const accounting = streetAccounting(
-        await readStreetAccounts({
-          ledger,
-          agent,
-          context,
-          dataDirectory,
-          env: {},
-          nowMs: () => clock.nowMs(),
-        }),
-      );
-      const excessIn = (from: string, to: string) =>
-        lateExcessIn(accounting, accounting.periodOf({ from, to }));
-      const [excess, ...others] = await excessIn("2026-06-01", "2026-07-01");
-      const hours = (excess!.toMs - excess!.fromMs) / HOUR_MS;
+      const street = await readStreetAccounts({
+        ledger,
+        agent,
+        context,
+        dataDirectory,
+        env: {},
+        nowMs: () => clock.nowMs(),
+      });
+      const june = { from: intervalIndex(hourAt("2026-06-01")), to: intervalIndex(hourAt("2026-07-01")) };
+      const [excess, ...others] = await excessesFrom(street.ledger, june, 0);
+      const hours = excess!.outage.to - excess!.outage.from;
       const atMean = 36 * (0.246 + (0.624 - 0.276) / hours) - 90 * (0.07 + (0.52 - 0.23) / hours);
-      assert.equal([excess?.account, others], ["0003", []]);
+      assert.equal([excess?.member, others], [memberIdOfKey("dep3"), []]);
       assert.ok(
-        Math.abs(Number(paid - excess!.microCoins) / 1e6 - atMean) < 0.001,
-        `${excess?.microCoins} in ${hours} h`,
+        Math.abs(Number(paid - excess!.outage.amount) / 1e6 - atMean) < 0.001,
+        `${excess?.outage.amount} in ${hours} h`,
       );
-      assert.equal(await excessIn("2026-06-01", "2026-06-12"), []);
     }),
   ));
 

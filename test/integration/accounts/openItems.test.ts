@@ -131,7 +131,7 @@ test("a debt in crowns is billed in crowns, and is converted once before it is c
 
 test("a fee and adjustments are taxed lines, and reach the ledger with the payment", () =>
   withTreasurer(
-    async ({ ok, edso, sign, use, jumpTo, bills, order, pay, owed, configure, directory }) => {
+    async ({ ok, sign, use, jumpTo, bills, order, pay, owed, configure, directory }) => {
       await configure(`${SETTINGS}dueDays: 0\ntaxPercent: { usual: 20 }\nmemberFee: 3.00\n`);
       await sign("tariff set --from 2026-06-22 --supplier-sells 0.62", 2);
       await use("2026-06-23", { dep2: 100 });
@@ -141,13 +141,10 @@ test("a fee and adjustments are taxed lines, and reach the ledger with the payme
       const fee = first?.figures.lines.find(({ kind }) => kind === "member-fee");
       assert.equal([fee?.cents, fee?.taxPercent], [40, 20]);
       const said = (await ok(`bill ${period} --draft`)).replace(/\s+/g, " ");
-      assert.not.match(said, "more for late energy", "the final settlement has replaced the ledger's prices");
       assert.match(
         said,
         /100\.0+ kWh of consumption and 0\.0+ kWh of generation were settled late.*account 0002/,
       );
-      const credit = ["books", "adjust", "dep2", "--bill", "1", "--late-energy", "--yes"];
-      assert.match((await edso(credit)).error, /no\s+bill\s+1\s+with\s+an\s+excess/);
       await ok("books adjust 2 --credit 5.00 --bill 1 --yes --text", "Wrong price");
       await ok("books adjust 2 --charge 1.20 --yes --text", "Key <b>");
       await jumpTo("2026-06-25");

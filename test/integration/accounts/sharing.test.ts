@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
+import type { Doubt } from "../../../agent/api/printed/doubts.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
@@ -23,9 +24,20 @@ const day = (number: number) => `2026-03-0${number}`;
 const transactions = answered(...ANSWERS.map((sharing, at) => [at + 2, sharing] as const));
 const PLAN = { from: day(1), until: day(5), tariff: { supplierPaidBy: "homes" }, transactions } as const;
 
-test("each day is billed, warned of or refused by the answer that it had", () =>
+/** The first day is billed without a doubt. */
+const ANSWERED = { ...PLAN, tariff: {} };
+/** The first day's trades are worth more than a euro, so that its bills wait. */
+const TRADING = {
+  ...PLAN,
+  planted: {
+    [`dep1 ${hourAt(`${day(1)} 02:00`)}`]: [10_000, 0],
+    [`dep2 ${hourAt(`${day(1)} 02:00`)}`]: [0, 10_000],
+  },
+} as const;
+
+test("each day is billed, held or refused by the answer that it had", () =>
   withTemporaryDirectory((directory) =>
-    withBilledStreet(PLAN, async (billed) => {
+    withBilledStreet(TRADING, async (billed) => {
       const run = await billed.serve(directory);
       await writeFile(join(directory, "bill.yaml"), "issuer: Elm Street\n");
       const out = join(directory, "out");
@@ -36,7 +48,7 @@ test("each day is billed, warned of or refused by the answer that it had", () =>
         const review = async (from: number, to: number) => {
           const change = { kind: "bills", days: { from: day(from), to: day(to) }, corrects: false };
           const { code, preview } = await manager.job("review", change);
-          return code ?? preview.sharingWarnings;
+          return code ?? [...new Set(preview.doubts.map(({ cause }: Doubt) => cause))];
         };
         assert.equal(
           [
@@ -46,7 +58,7 @@ test("each day is billed, warned of or refused by the answer that it had", () =>
             await review(3, 4),
             await review(2, 5),
           ],
-          [["unanswered"], "BILL_UNREGISTERED", "BILL_UNREGISTERED", "BILL_REGISTERED", "BILL_REGISTERED"],
+          [["no-answer"], "BILL_UNREGISTERED", "BILL_UNREGISTERED", "BILL_REGISTERED", "BILL_REGISTERED"],
         );
         const refused = await bill(1, 5, "--out", out, "--yes");
         assert.match(refused.error, /from 2026-03-03.* to 2026-03-04.*edso community.*BILL_REGISTERED/s);
@@ -57,15 +69,14 @@ test("each day is billed, warned of or refused by the answer that it had", () =>
           /note: the homes do not owe these amounts/,
         );
 
-        const first = await bill(1, 2, "--out", out, "--yes");
-        assert.match(first.error, /warning: the street had not said.*--sharing/s);
-        assert.match((await bill(2, 3, "--out", out)).error, /pay\s+for\s+it\s+twice.*BOOKS_UNCONFIRMED/s);
-        const { bills } = (await bill(2, 3, "--out", out, "--yes", "--json")).json() as BillsView;
-        assert.ok(bills.length > 0 && bills.every(({ bill }) => bill.isUnregistered));
-        assert.match(await readFile(join(out, "all.html"), "utf8"), "your supplier also bills this energy");
-        assert.equal(await review(2, 3), [], "issued bills stay available");
+        assert.match((await bill(1, 2, "--out", out, "--yes")).error, "BILLS_WAIT");
+        await run(["books", "decide", "--all", "--from", day(1), "--to", day(2), "--keep", "--yes"]);
+        const { bills } = (await bill(1, 2, "--out", out, "--yes", "--json")).json() as BillsView;
+        assert.match(await readFile(join(out, "all.html"), "utf8"), "had not said whether its homes share");
+        assert.ok(bills.every(({ bill }) => bill.savedCents === undefined));
+        assert.match((await bill(2, 3, "--out", out, "--yes")).error, "BILL_UNREGISTERED");
+        assert.equal(await review(1, 2), [], "issued bills stay available");
 
-        assert.equal(await review(4, 5), ["followsCommunity"]);
         const last = (await bill(4, 5, "--draft", "--json")).json() as BillsView;
         const starts = last.bills.map(({ bill }) => bill.figures.fromMs / HOUR_MS);
         assert.equal([...new Set(starts)], [hourAt(day(4))], "the registered day gets no bill");
@@ -114,13 +125,13 @@ test("the first bills after a community open without its charges, and the ledger
       // The household has paid its bill, and not the posting that came with the payment.
       assert.is((await shown(earlier)).bill?.paidSince, `${figures.dueCents * 10_000}`);
     },
-    { ...PLAN, until: day(6) },
+    { ...ANSWERED, until: day(6) },
   ));
 
-test("balances leave out a time as a community until it has bills, and a joint day's bill states its saving", () =>
+test("balances leave out a time as a community, and a joint day's bill states its saving", () =>
   withTemporaryDirectory((directory) =>
     withBilledStreet(
-      { ...PLAN, transactions: answered([2, "unregistered"], [4, "joint"]) },
+      { ...ANSWERED, transactions: answered([2, "unregistered"], [4, "joint"]) },
       async (billed) => {
         const run = await billed.serve(directory);
         await writeFile(join(directory, "bill.yaml"), "issuer: Elm Street\n");
@@ -131,31 +142,20 @@ test("balances leave out a time as a community until it has bills, and a joint d
           return bills.map(({ bill }) => bill);
         };
         const early = await billsOf(1, 2, "--draft");
-        const unregistered = await billsOf(2, 4, "--draft");
         const joint = await billsOf(4, 5, "--draft");
         const charged = (account: string, ...runs: (readonly Bill[])[]) =>
           runs.flat().reduce((sum, bill) => (bill.account === account ? sum + chargesOf(bill) : sum), 0n);
         const api = agentClient(join(directory, "agent.sock"));
 
-        assert.ok(charged("0002", unregistered) > 10_000n);
-        const shown = async (bills: readonly Bill[]) => {
-          const { balance, notDue } = await dashboardOf(billed, directory, bills).balance();
-          return [-BigInt(balance), -BigInt(notDue)];
-        };
-        assert.equal(await shown([]), [charged("0002", early, joint), charged("0002", unregistered)]);
+        const { balance, notDue } = await dashboardOf(billed, directory, []).balance();
+        assert.is(-BigInt(balance), charged("0002", early, joint));
+        assert.ok(-BigInt(notDue) > 10_000n);
 
         await withWebUi(billed.street, { api, directory }, async ({ manager }) => {
-          const assertOwed = async (unbillable: unknown, ...runs: (readonly Bill[])[]) => {
-            const state = await manager.job("state", {});
-            assert.equal(state.unbillable, unbillable);
-            for (const { account, dueCents } of state.accounts)
-              assert.is(dueCents, Math.round(Number(charged(account, ...runs)) / 10_000) + 0, account);
-          };
-          await assertOwed([{ from: day(2), to: day(4) }], early, joint);
-          const issued = await billsOf(2, 4, "--out", out, "--yes");
-          await assertOwed(undefined, early, unregistered, joint);
-          const all = charged("0002", early, unregistered, joint);
-          assert.equal(await shown(issued), [all, 0n], "the household owes what was billed");
+          const state = await manager.job("state", {});
+          assert.equal(state.unbillable, [{ from: day(2), to: day(4) }]);
+          for (const { account, dueCents } of state.accounts)
+            assert.is(dueCents, Math.round(Number(charged(account, early, joint)) / 10_000) + 0, account);
         });
 
         // A buyer saves the difference to the supplier's price of 0.32 on each kWh from a neighbour.
@@ -164,7 +164,6 @@ test("balances leave out a time as a community until it has bills, and a joint d
         assert.is(buyer.savedCents, Math.round((bought.wh * 320 - Number(bought.microCoins)) / 10_000));
         const sentence = `saved you €${euros(buyer.savedCents!)}, compared`;
         assert.match(await readFile(join(out, "all.html"), "utf8"), sentence);
-        assert.ok([...early, ...unregistered].every(({ savedCents }) => savedCents === undefined));
       },
     ),
   ));
@@ -187,7 +186,7 @@ test("the posting of an earlier bill's adjustment does not make a later time as 
       assert.is(after.notDue, before.notDue);
       assert.is(Number(after.balance) - Number(before.balance), figures.dueCents * 10_000);
     },
-    { ...PLAN, transactions: answered([2, "unregistered"], [4, "joint"]) },
+    { ...ANSWERED, transactions: answered([2, "unregistered"], [4, "joint"]) },
   ));
 
 test("a time as a community is left out only once, also when bills are cancelled after a posting", () =>
@@ -206,21 +205,22 @@ test("a time as a community is left out only once, also when bills are cancelled
       const owed = async () => -BigInt((await dashboardOf(billed, directory, received).balance()).balance);
       const lastDay = chargesOf((await bills(`2 --from ${day(4)} --to ${day(5)} --draft`)).at(-1)!);
 
-      // The treasurer bills the first of two unregistered days by mistake.
       await issue(1);
       const firstDay = chargesOf(received[0]!);
-      await issue(2);
-      await cancel(2);
       assert.is(await owed(), firstDay + lastDay);
       await post("1.00");
-      assert.is(await owed(), firstDay + lastDay - 1_000_000n, "the posting has taken out the cancelled day");
+      assert.is(
+        await owed(),
+        firstDay + lastDay - 1_000_000n,
+        "the posting has taken out the unregistered days",
+      );
 
       await issue(4);
       await post("2.00");
       await cancel(4);
       assert.is(await owed(), firstDay - 3_000_000n, "the replaced bill's posting is still on the ledger");
     },
-    { ...PLAN, transactions: answered([2, "unregistered"], [4, "joint"]) },
+    { ...ANSWERED, transactions: answered([2, "unregistered"], [4, "joint"]) },
   ));
 
 /** Returns the transactions with which each answer starts at the beginning of its day. */
@@ -234,18 +234,18 @@ function answered(...answers: readonly (readonly [day: number, TariffRequest["sh
   return Object.fromEntries(entries);
 }
 
-test("a joint day between the last bill and the community is billed, and its late energy is named", () =>
+test("a joint day between the last bill and the community is billed, and states its late energy", () =>
   withTreasurer(
-    async ({ ok, bills }) => {
+    async ({ bills }) => {
       await bills(`2 --from ${day(1)} --to ${day(2)}`);
       const words = `2 --from ${day(4)} --to ${day(5)}`;
-      assert.match(
-        (await ok(`bill ${words} --draft`)).replace(/\s+/g, " "),
-        /no bill will include 0\.\d+ for late energy from 2026-03-02.23:00/,
-      );
+      const issued = await bills(words);
       assert.equal(
-        (await bills(words)).map(({ figures }) => figures.fromMs / HOUR_MS),
-        [hourAt(day(2)), hourAt(day(4))],
+        issued.map(({ figures, doubts }) => [figures.fromMs / HOUR_MS, doubts?.map(({ cause }) => cause)]),
+        [
+          [hourAt(day(2)), ["after-community"]],
+          [hourAt(day(4)), undefined],
+        ],
       );
     },
     {
@@ -256,16 +256,16 @@ test("a joint day between the last bill and the community is billed, and its lat
     },
   ));
 
-test("a bill warns of late energy from the time as a community", () =>
+test("a bill leaves out the part of a gap in which the street was a community", () =>
   withTreasurer(
-    async ({ ok, use, jumpTo }) => {
+    async ({ bills, use, jumpTo }) => {
       await use(day(6), { dep2: 40 });
       await jumpTo(day(8));
-      const out = await ok(`bill 2 --from ${day(6)} --to ${day(7)} --draft`);
-      assert.match(
-        out.replace(/\s+/g, " "),
-        /includes 12\.80 for late energy from 2026-03-03.*when the street was a community/,
-      );
+      const [bill] = await bills(`2 --from ${day(6)} --to ${day(7)} --draft`);
+
+      // The ledger has charged 12.80 for the three days. Only the gap's last hours had the joint connection.
+      const cents = bill?.figures.totalCents ?? 0;
+      assert.ok(cents > 0 && cents < 100, `${cents}`);
     },
     { ...PLAN, until: day(3), transactions: answered([2, "registered"], [6, "joint"]) },
   ));

@@ -169,7 +169,7 @@ test("energy of a point that no member holds prevents all bills, and a member pa
   }));
 
 test("provisional values and unequal purchases and sales are billed only if accepted, and the bills say so", () =>
-  withCommunity(async ({ load, bill, data }) => {
+  withCommunity(async ({ load, bill, accept, data }) => {
     const file = sharedDays(...DAYS, 25_000, 2);
     (file.series[1]!.shared as number[]).fill(50_000, 96);
     const { doubts, check } = (await load(edaWorkbook(file), "--report", join(data, "../check.html"))).json();
@@ -185,16 +185,9 @@ test("provisional values and unequal purchases and sales are billed only if acce
     const report = await readFile(join(data, "../check.html"), "utf8");
     const aBill = `${report.split("<style>")[0]}<style>${BILL_STYLE}</style>`;
     assert.equal([REPORT_START.test(report.slice(0, 32_768)), REPORT_START.test(aBill)], [true, false]);
-    refusal(
-      await bill(...DAYS, "--accept", "provisional"),
-      "COMMUNITY_DOUBTFUL",
-      /bought 6.797 kWh, but sold 8.198 kWh/,
-    );
-    refusal(await bill(...DAYS, "--accept", "imbalance"), "COMMUNITY_DOUBTFUL", /are provisional/);
-    assert.equal(newBills(await bill(...DAYS, "--accept", "provisional", "imbalance"))[1]?.operator?.doubts, [
-      "provisional",
-      "imbalance",
-    ]);
+    assert.match((await bill(...DAYS)).error, "BILLS_WAIT");
+    await accept(...DAYS);
+    assert.equal(newBills(await bill(...DAYS))[1]?.operator?.doubts, ["provisional", "imbalance"]);
     assert.match(
       await readFile(join(data, "../bills/all.html"), "utf8"),
       /values are provisional.*purchases differ from its sales/,

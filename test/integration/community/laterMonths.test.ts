@@ -4,6 +4,7 @@ import { appendFile, readFile, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
+import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import { laterDate } from "../../../agent/input/calendar.ts";
 import { entryOf, transactionOf, zipOf } from "../../support/accounts/bankFiles.ts";
 import { dated } from "../../support/accounts/billedTreasurer.ts";
@@ -33,16 +34,16 @@ function daily(number: number, rows: readonly string[] = USUAL): string {
 }
 
 test("the next bill charges a doubtful correction only if it is accepted, and then states its doubt and its file", () =>
-  withCommunity(async ({ load, bill }) => {
+  withCommunity(async ({ load, bill, accept }) => {
     await load(daily(6));
     newBills(await bill(...month(6)));
     const { hash } = (await load(daily(6, USUAL.with(2, `${BEN_IN},60,`)))).json().files[0];
     await load(daily(7));
-    assert.match(
-      (await bill(...month(7))).error,
-      /COMMUNITY_DOUBTFUL.*bought 1800.* from 2026-06-01 to 2026-06-30/s,
-    );
-    const [anna, ben] = newBills(await bill(...month(7), "--accept", "imbalance"));
+    const waiting = await bill(...month(7));
+    const [anna] = (waiting.json() as BillsView).bills.map((one) => one.bill);
+    assert.match(waiting.error, "BILLS_WAIT");
+    await accept(...month(7));
+    const [ben] = newBills(await bill(...month(7)));
     assert.equal(
       [ben?.figures.totalCents, ben?.operator?.doubts, anna?.operator?.doubts],
       [3_720 + 32_400, ["imbalance"], []],

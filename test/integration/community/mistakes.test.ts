@@ -207,20 +207,22 @@ test("a cancellation charges no doubtful values that nobody has accepted", () =>
     const unbalanced = (from, to, kwh) => energy(from, to).replace(/300,\n$/, `${kwh},\n`);
     await month("2026-09", "2026-10");
     await load(unbalanced("2026-10", "2026-11", 400));
-    await bill("2026-10", "2026-11", "--accept", "imbalance");
+    await ok("books decide --all --from 2026-10 --to 2026-11 --accept --yes");
+    await bill("2026-10", "2026-11");
     await load(unbalanced("2026-09", "2026-10", 5000));
-    assert.is(await code("books undo bill-4 --yes"), "COMMUNITY_DOUBTFUL");
+    assert.is(await code("books undo bill-4 --yes"), "HISTORY_NOT_UNDONE");
     await ok("books undo bill-2 --yes");
-    assert.is(await code("books undo bill-5 --yes"), "COMMUNITY_DOUBTFUL");
+    assert.is(await code("books undo bill-5 --yes"), "HISTORY_NOT_UNDONE");
     await load(unbalanced("2026-10", "2026-11", 5000));
-    assert.is(await code("books undo bill-1 --yes"), "COMMUNITY_DOUBTFUL");
+    assert.is(await code("books undo bill-1 --yes"), "HISTORY_NOT_UNDONE");
     assert.is((await balances())[1], 8000);
   }));
 
 test("a cancelled bill whose doubt was accepted is charged again with the same values", () =>
   withOak(async ({ load, bill, ok, balances }) => {
     await load(energy("2026-10", "2026-11").replace(/300,\n$/, "400,\n"));
-    await bill("2026-10", "2026-11", "--accept", "imbalance");
+    await ok("books decide --all --from 2026-10 --to 2026-11 --accept --yes");
+    await bill("2026-10", "2026-11");
     await ok("books undo bill-2 --yes");
     await ok("books undo bill-3 --yes");
     assert.equal(await balances(), [-3000, 8000]);

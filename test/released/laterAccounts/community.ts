@@ -99,7 +99,8 @@ async function billProvisionalValues(accounts: steps.Accounts): Promise<void> {
   await steps.changeDetails(accounts, "2026-10-01");
   await steps.adjust(accounts, 8, "--from 2026-03-03 --to 2026-03-06");
   await importTotal(accounts, "2026-10", "2026-11", { quality: "provisional", soldKWh: 90 });
-  await steps.issueBills(accounts, `--all ${OCTOBER} --accept provisional imbalance`);
+  await accounts.command(`books decide --all ${OCTOBER} --accept --yes`);
+  await steps.issueBills(accounts, `--all ${OCTOBER}`);
   await steps.order(accounts, "debits");
 }
 

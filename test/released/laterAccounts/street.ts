@@ -68,7 +68,7 @@ async function billAndCorrect(running: Running): Promise<string> {
     await steps.changeSettings(accounts, () => `issuer: Oak Road\n${steps.SETTINGS}`);
     await command("sepa cancel 1 --yes");
     await steps.enterDetails(accounts);
-    await command("books adjust 4 --bill 4 --late-energy --yes");
+    await command("books adjust 4 --bill 4 --credit 0.10 --text Outage --yes");
     await steps.issueBills(accounts, `--all ${days}`);
     await steps.orderAndCancel(accounts);
     await steps.sendBills(accounts, days);

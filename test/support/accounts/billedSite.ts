@@ -53,9 +53,21 @@ export function siteOf(summaries, { events = [], moves = null, timeZone = "UTC",
   const head = { height: 10, head: "head", nextInterval: summaries.at(-1).to, pendingChange: null };
   return siteAccountsOf(
     { context: { genesis: GENESIS }, time: new LocalTime(timeZone) },
-    { ...head, money: { accounts: new Map() }, roster: { points: POINTS }, ...state },
+    {
+      ...head,
+      members: new Map(POINTS.map(({ name }) => [idOf(name), { coverage: { gaps: [] } }])),
+      money: { accounts: new Map() },
+      roster: { points: POINTS },
+      ...state,
+    },
     [{ ...first, events, opening: { balances: [], tenancies, points: POINTS } }, ...others],
   );
+}
+
+/** Returns the ledger of a site that has only its daily summaries left. */
+export function prunedLedger({ genesis, state }) {
+  const head = { ...state, policies: [] };
+  return { context: { genesis }, base: head, head };
 }
 
 /** Returns issued bills that are read from memory. The files of the numbers in `lost` are missing. */
@@ -75,7 +87,7 @@ function summaryOf({ used = {}, posted: named = {}, ...more }, tenancies) {
   const tallies = {};
   const charged = {};
   const posted = { ...named };
-  for (const [name, { prices, runs, ...sums }] of Object.entries(used)) {
+  for (const [name, { prices, runs = [], ...sums }] of Object.entries(used)) {
     const point = idOf(name);
     const { amount } = sumOf(Object.values(sums));
     const standing = sums.standing?.amount ?? 0n;

@@ -32,6 +32,8 @@ export type CommunityWorld = {
   members(list: string): Promise<Done>;
   load(content: string | Uint8Array, ...options: readonly string[]): Promise<Done>;
   bill(from: string, to: string, ...options: readonly string[]): Promise<Done>;
+  /** Accepts all doubts of a period. */
+  accept(from: string, to: string): Promise<Done>;
 };
 
 /** Buyers pay 0.20 and sellers receive 0.10 per kWh. The bills are in English. */
@@ -60,6 +62,7 @@ export function withCommunity(
         run("community", "members", await file("members.csv", list), "--yes", "--json"),
       load: async (content, ...options) =>
         run("community", "import", await file("values", content), "--yes", "--json", ...options),
+      accept: (from, to) => must("books", "decide", "--all", "--from", from, "--to", to, "--accept", "--yes"),
       bill: (from, to, ...options) =>
         run(
           "bill",

@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { billHash, billJson } from "../../../agent/app/accounts/bills/billFiles.ts";
+import { planDecision } from "../../../agent/app/accounts/doubts/planDecision.ts";
 import { INTERVAL_MS, openCommunity } from "../../../agent/app/community/community.ts";
 import { communityAccounting } from "../../../agent/app/community/communityAccounting.ts";
 import { dayNumber } from "../../../agent/app/community/days.ts";
@@ -128,8 +129,14 @@ export function withOakRoad(use) {
         const accounting = { ...(await open()), change: (_, stage) => writeStaged(data, stage) };
         await (await planOperatorImport(accounting, [csvFile(rows, name)], { isForced: true })).commit();
       },
-      /** Issues the bills of a period, and returns the new ones. */
-      bill: async (dates, order = {}) => {
+      /** Issues the bills of a period, and returns the new ones. With `isAccepted`, it first accepts all doubts. */
+      bill: async (dates, { isAccepted = false, ...order } = {}) => {
+        if (isAccepted) {
+          const run = { period: periodOf(dates), corrects: false, ...order };
+          await (
+            await planDecision(await open(), { order: run, amount: "accept", isAlways: false })
+          ).commit();
+        }
         const plan = await planBills(dates, order);
         await plan.commit();
         return plan.bills.flatMap(({ standing, bill }) => (standing === "new" ? bill : []));

@@ -18,6 +18,7 @@ import { holderAt, withTenancy } from "../../../agent/core/site/tenancy.ts";
 import { LocalTime } from "../../../agent/input/localTime.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { testContext } from "../ledger/chainBuilder.ts";
+import { testPolicy } from "../ledger/testPolicy.ts";
 import { FLAT_1, FLAT_2 } from "./inventedSite.ts";
 
 export const INTERVAL_MS = 6 * 3_600_000;
@@ -98,8 +99,9 @@ class SiteLedger {
     };
     const keeper = new Bookkeeper({ block }, { context, dataDirectory, time, ...place });
     const blocks = this.#blocks;
+    const policies = [{ policy: testPolicy(context.genesis.firstInterval) }];
     return Object.assign(keeper, {
-      states: async () => ({ context, head: head(), base: this.#states[stored.base] }),
+      states: async () => ({ context, head: { ...head(), policies }, base: this.#states[stored.base] }),
       async *blocks(first, last) {
         for (let at = first; at <= last && has(at); at += 1) {
           reads.push(at);

@@ -189,7 +189,7 @@ export const ROWS: readonly Row[] = [
     from: /^agent\/ui\//,
     may: [
       /^agent\/(ui|core|input)\//,
-      /^agent\/app\/(statements\/(intervalRow|lateFacts|lineFacts)|accounts\/(accountingViews|bills\/bill(Messages|Parts)))\.ts$/,
+      /^agent\/app\/(statements\/(intervalRow|lateFacts|lineFacts)|accounts\/(accountingViews|doubts\/causeMessages|bills\/bill(Messages|Parts)))\.ts$/,
       /^agent\/(api\/boundPassphrase|config\/stored\/passphraseWeakness)\.ts$/,
       BASE,
       NPM,

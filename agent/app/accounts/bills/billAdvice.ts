@@ -16,13 +16,11 @@ import type { BillsPreview } from "../accountingViews.ts";
 import { BillingError } from "../billingError.ts";
 import { ONLY_OPEN } from "../books/accountRecords.ts";
 import { gapText, rowOfLaterBill, statementGaps, unknownOrderText } from "../books/bankAgreement.ts";
-import { lateCreditsOf } from "../books/lateCredits.ts";
 import { linkOrders } from "../books/linkOrders.ts";
 import type { MoneyRecords } from "../books/openItems.ts";
 import { countFindings } from "../books/reviewBooks.ts";
 import { qrBillWarnings } from "../document/swissQrBill.ts";
 import { type Payee, payeeOfBill } from "../payee.ts";
-import { counterWarnings } from "./counterWarnings.ts";
 import type { KeptDetail } from "./decideBill.ts";
 import { differenceList } from "./differenceTexts.ts";
 import type { Run, RunBill } from "./planRun.ts";
@@ -35,26 +33,18 @@ const RECENT_DAYS = 100;
 export async function billAdvice(
   accounting: Accounting,
   run: Pick<Run<unknown>, "bills" | "period">,
-): Promise<Pick<BillsPreview, "warnings" | "lateCredits" | "counterWarnings" | "payee" | "differences">> {
+): Promise<Pick<BillsPreview, "warnings" | "payee" | "differences">> {
   const { bills: planned } = run;
-  const counters = accounting.kind === "community" ? null : await counterWarnings(accounting, run);
-  const credits = await lateCreditsOf(
-    accounting,
-    planned.map(({ bill }) => bill),
-  );
   return {
-    ...counters,
     payee: await payeeOf(accounting, planned),
     differences: differenceList(await accounting.differences("recent"), planned),
     warnings: [
-      ...(counters?.warnings ?? []),
       ...(await bankWarnings(accounting)),
       ...(await reminders(accounting)),
       ...(await waitingDebits(accounting, planned)),
       ...(await undatedChanges(accounting, planned)),
       ...(await billWarnings(accounting.dataDirectory, planned)),
     ],
-    lateCredits: credits.map(({ outages: _, ...credit }) => credit),
   };
 }
 

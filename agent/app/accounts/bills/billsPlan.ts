@@ -2,7 +2,6 @@
 
 import type { TransactionView } from "../../../api/governance.ts";
 import type { BillsView, CrossCheck, Figures } from "../../../api/printed/bills.ts";
-import type { Doubt } from "../../../api/printed/community.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import { type BillSettings, missingSettings } from "../../../config/policy/billSettings.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
@@ -28,10 +27,6 @@ export type BillOrder = {
   readonly cancels?: number | undefined;
   /** Whether a site may issue bills that name no issuer or no currency. A street never does. */
   readonly mayOmitIssuer?: boolean;
-  /** Whether a street may bill a time in which it was not registered. */
-  readonly mayBeUnregistered?: boolean;
-  /** What the treasurer of a community accepts in the grid operator's values. */
-  readonly accepted?: readonly Doubt[] | undefined;
 };
 
 export type BillsPlan = Plan<BillsPreview> & {
@@ -63,9 +58,9 @@ export function ledgerFigures({ bills, period }: Pick<Run<unknown>, "bills" | "p
 
 /** Summarises planned bills. A signed bill with a number above `lastIssued` is waiting for its block. */
 export function summariseBills(
-  run: Pick<Run<unknown>, "bills" | "period">,
+  run: Pick<Run<unknown>, "bills" | "period" | "doubts">,
   lastIssued = Number.POSITIVE_INFINITY,
-): Pick<BillsPreview, "bills" | "unnamed" | "otherCents" | "otherPeriods"> {
+): Pick<BillsPreview, "bills" | "unnamed" | "otherCents" | "otherPeriods" | "doubts"> {
   const { bills: planned, period } = run;
   const bills: BillsPreview["bills"] = planned.map(
     ({ standing, bill: { number, corrects, cancels, account, letter, figures, paymentsSince = [] } }) => ({
@@ -90,6 +85,7 @@ export function summariseBills(
   );
   return {
     bills,
+    doubts: run.doubts,
     unnamed: [...new Set(unnamed.map(({ account }) => account))],
     otherCents: total(bills) - total(ledgerFigures(run)),
     otherPeriods: outside.map(({ bill }) => bill.number ?? 0),

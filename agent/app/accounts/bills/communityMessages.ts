@@ -37,11 +37,15 @@ const TEXTS = {
 /** An operator that sends a file every day would fill a page. The bill's JSON lists them all. */
 const MAX_PRINTED_FILES = 3;
 
-/** Replaces the texts that speak of a building and of a ledger. */
+/**
+ * Replaces the texts that speak of a building and of a ledger.
+ *
+ * @param doubts those of a bill that states no decisions, as up to release 0.5.0
+ */
 export function communityMessages(
   w: BillMessages,
   { language }: Bill["style"],
-  { doubts }: Origin,
+  doubts: Origin["doubts"],
 ): BillMessages {
   const texts = TEXTS[language];
   const keep = [texts.keep, ...doubts.map((doubt) => texts[doubt])].join(" ");

@@ -176,7 +176,7 @@ function changesMoney(lines: readonly Line[], { style }: Bill): boolean {
 }
 
 function isEntered({ adjustment }: Line): boolean {
-  return adjustment !== undefined && adjustment.number !== CANCELLATION;
+  return adjustment !== undefined && adjustment.number > CANCELLATION;
 }
 
 /**

@@ -10,6 +10,7 @@ import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import { dayOf, type Movement } from "../books/movement.ts";
+import { decisionLines } from "../doubts/statedDoubts.ts";
 import { nullIfLost } from "./billFiles.ts";
 import { chainBill } from "./chainBill.ts";
 import { adjustmentsToday, type BillInputs, chainOf, lackingLines, linesFor } from "./compareBill.ts";
@@ -64,9 +65,10 @@ export async function continuePreviousBill(part: Part, unchained: Bill, pass: Ch
     openingChange: (await source.openingChange?.(previous, draft)) ?? 0n,
   };
   const fee = dividedFee(draft, part, intervalMs);
+  const ofPeriod = [...fee, ...decisionLines(part, draft)];
   const ownLines = [
-    ...fee,
-    ...cancellingLines([...draft.figures.lines, ...fee], draft),
+    ...ofPeriod,
+    ...cancellingLines([...draft.figures.lines, ...ofPeriod], draft),
     ...adjustmentLines(part, draft, pass),
   ];
 

@@ -35,6 +35,8 @@ export type BillCircumstances = {
   readonly followsNewBill: boolean;
   /** The account has an issued bill for a later time. */
   readonly isFollowed: boolean;
+  /** The account has an open doubt. */
+  readonly waits: boolean;
   /** Recipients pay all that is open to the IBAN on this bill. */
   readonly directsPayments: boolean;
 };
@@ -43,7 +45,13 @@ export type BillCircumstances = {
 export type KeptDetail = "details" | "rates";
 
 /** @param draft the part's bill as it would be today, or null if the gateway no longer has its time */
-export function decideBill(
+export function decideBill(part: Part, draft: Bill | null, circumstances: BillCircumstances): BillDecision {
+  const decision = decideUndoubted(part, draft, circumstances);
+  if (!circumstances.waits || (decision.kind !== "issue" && decision.kind !== "correct")) return decision;
+  return part.kept === null ? { kind: "skip" } : { kind: "outdated", bill: part.kept };
+}
+
+function decideUndoubted(
   { issued, kept, hasInferredTerms }: Part,
   draft: Bill | null,
   circumstances: BillCircumstances,

@@ -3,6 +3,7 @@
 import type { Bill } from "../../../api/printed/bills.ts";
 import { HOUSE } from "../../../core/market/siteAccount.ts";
 import { type BillDocument, centsIn } from "../document/billDocument.ts";
+import { decisionRemarks, largeDifferenceNote } from "../doubts/decisionMessages.ts";
 import { paymentReference } from "../paymentReference.ts";
 import { billHash } from "./billFiles.ts";
 import { billLinesOf } from "./billLines.ts";
@@ -44,10 +45,11 @@ export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocum
     converted: bill.converted ?? null,
     places: figures.stays.map(({ point, ...span }) => ({ name: nameOf(point), ...span })),
     meters: figures.meters.map((meter) => ({ ...meter, point: nameOf(meter.point) })),
+    gapWhy: largeDifferenceNote(bill),
     billedWh: figures.lines.filter(isLedgerLine).reduce((sum, { wh }) => sum + wh, 0),
     comparison: comparisonOf(bill),
     savedCents: bill.cancels === undefined ? bill.savedCents : undefined,
-    remarks: settlementRemarks(w, bill),
+    remarks: [...settlementRemarks(w, bill), ...decisionRemarks(w, bill)],
     months: figures.lines[0]?.kind === "energy" ? [] : figures.months,
     roundingCents: figures.totalCents - centsIn(lines),
     balanceRoundingCents: figures.balanceRoundingCents ?? 0,
@@ -61,7 +63,11 @@ export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocum
 function messagesOf(bill: Bill): BillMessages {
   const { isStreet, operator, style } = bill;
   const w = billMessages(style);
-  return operator ? communityMessages(w, style, operator) : isStreet ? streetMessages(w, bill) : w;
+  return operator
+    ? communityMessages(w, style, bill.doubts ? [] : operator.doubts)
+    : isStreet
+      ? streetMessages(w, bill)
+      : w;
 }
 
 /** A negative figure is net generation, which must not be presented as use. */

@@ -9,6 +9,7 @@ import { mapPausably, type Pausable, pause, withPauses } from "../../../base/pau
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { type BillTexts, readBillTexts } from "../../../config/stored/billTextsFile.ts";
+import { readDecisions } from "../../../config/stored/decisionsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { microCoinsOf } from "../../../core/market/coins.ts";
 import { costOf } from "../../../core/market/settle.ts";
@@ -18,6 +19,7 @@ import { BillingError } from "../billingError.ts";
 import { taxedAdjustments } from "../books/adjustmentTax.ts";
 import { unpostedAfter } from "../books/offLedger.ts";
 import { OFF_LEDGER_TEXT } from "../books/reservedTexts.ts";
+import { siteFindings } from "../doubts/siteFindings.ts";
 import { bookingOf, moveBookings } from "../site/balances.ts";
 import type { OpenAccounts } from "../site/openAccounts.ts";
 import {
@@ -38,7 +40,7 @@ import { type DraftSources, draftBill } from "./draftBill.ts";
 import { centsOf, ENERGY_KINDS, figuresOf } from "./figures.ts";
 import { type ComparedSource, type Difference, findDifferences, type Reach } from "./findDifferences.ts";
 import type { IssuedSeries } from "./issuedSeries.ts";
-import { type Drafts, planRun, type Run, type RunBill, type RunRequest } from "./planRun.ts";
+import { type BillSource, type Drafts, planRun, type Run, type RunBill, type RunRequest } from "./planRun.ts";
 import type { Calendar, Part } from "./runParts.ts";
 import { standingBookings } from "./standingCharges.ts";
 
@@ -69,12 +71,14 @@ export async function planBills(
 ): Promise<BillPlan> {
   const { keeper, siteAccounts, settings } = site;
   const texts = await readBillTexts(keeper.place.dataDirectory);
-  const source = {
+  const source: BillSource<SiteDrafts> = {
     ...(await siteInputs(site, issued)),
     lastNumber: Math.max(siteAccounts.state.accounts?.bills ?? 0, issued.entries.at(-1)?.number ?? 0),
     staysOf: (account: string) => staysIn(siteAccounts, ALL_TIME).filter((stay) => stay.account === account),
     draft: (parts: readonly Part[], _: Period, compared: readonly Part[]) =>
       drafts(site, parts, compared, { ...request, texts }),
+    decisions: await readDecisions(keeper.place.dataDirectory),
+    findDoubts: (planned) => siteFindings(site, source, planned),
   };
   const run = await planRun(source, request);
 

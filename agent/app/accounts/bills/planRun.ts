@@ -7,13 +7,18 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { Bill, BillsView } from "../../../api/printed/bills.ts";
+import type { Doubt } from "../../../api/printed/doubts.ts";
 import { groupsOf } from "../../../base/groupsOf.ts";
 import { pause } from "../../../base/pausable.ts";
+import type { Decision } from "../../../config/stored/decisionsFile.ts";
 import type { Tenants } from "../../../config/stored/tenantsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../../core/units.ts";
+import type { Findings } from "../doubts/findings.ts";
+import { type JudgedDoubts, judgeDoubts, NO_DOUBTS } from "../doubts/judgeDoubts.ts";
+import { statedDoubts } from "../doubts/statedDoubts.ts";
 import { affectsLaterBills, settlesEarlierBill } from "./billChanges.ts";
 import { billLostError } from "./billFiles.ts";
 import { type BillInputs, partsToCompare } from "./compareBill.ts";
@@ -70,6 +75,11 @@ export type BillSource<Drafted extends Drafts> = ChainSource & {
   readonly earlier?: readonly Period[];
   /** @param compared the parts of the earlier bills that `redraft` will be asked for */
   draft(parts: readonly Part[], period: Period, compared: readonly Part[]): Promise<Drafted>;
+  readonly decisions: readonly Decision[];
+  /** Finds the reasons to doubt the bills that the run would issue, and the parts that it would leave without one. */
+  findDoubts(
+    run: Pick<Run<Drafted>, "bills" | "drafted"> & { readonly parts: readonly Part[] },
+  ): Promise<Findings>;
 };
 
 export type RunBill = BillsView["bills"][number] & {
@@ -81,17 +91,21 @@ export type Run<Drafted> = {
   readonly bills: readonly RunBill[];
   readonly period: Period;
   readonly drafted: Drafted;
+  /** The doubts for which the new bills of their accounts wait. */
+  readonly doubts: readonly Doubt[];
 };
 
 type Pass = ChainPass & {
   readonly source: BillSource<Drafts>;
   readonly request: RunRequest;
   readonly drafted: Drafts;
+  readonly doubts: JudgedDoubts;
 };
 
 /**
  * Plans bills without saving them. New bills get consecutive numbers. The run also bills a time that was left out
- * before the period, and corrects the later bills of an account whose balance a correction changes.
+ * before the period, and corrects the later bills of an account whose balance a correction changes. An account
+ * with an open doubt gets no new bill.
  *
  * @throws BillingError `BILL_OVERLAPS`, `BILL_CURRENCY`, `BILL_FILE_LOST`, `BOOKS_GONE`
  */
@@ -122,20 +136,29 @@ export async function planRun<Drafted extends Drafts>(
       redrafts.set(part.issued?.number ?? 0, drafted.redraft?.(part) ?? null);
     }
 
-    const pass: Pass = {
-      source,
-      request,
-      drafted,
-      redrafts,
-      planned: new Map(),
-      unbilled: new Set(unbilled),
-      furtherPeriods: [],
+    const passWith = (doubts: JudgedDoubts): Pass => {
+      const progress = { planned: new Map(), unbilled: new Set(unbilled), furtherPeriods: [] };
+      return { source, request, drafted, redrafts, doubts, ...progress };
     };
+    const pass = passWith(NO_DOUBTS);
     const bills = await numberedBills(parts, pass);
 
     periods = unplannedPeriods(pass.furtherPeriods, parts);
-    if (periods.length === 0) return { bills: withCarriedBalances(bills, source), period, drafted };
+    if (periods.length === 0)
+      return { ...(await withDoubts(source, { parts, bills, drafted }, passWith)), period, drafted };
   }
+}
+
+/** Plans the bills once more if any is doubtful, because a bill that waits takes no number. */
+async function withDoubts<Drafted extends Drafts>(
+  source: BillSource<Drafted>,
+  run: Parameters<BillSource<Drafted>["findDoubts"]>[0],
+  passWith: (doubts: JudgedDoubts) => Pass,
+): Promise<Pick<Run<Drafted>, "bills" | "doubts">> {
+  const findings = await source.findDoubts(run);
+  const doubts = judgeDoubts(findings, source.decisions, source.genesis.intervalMs);
+  const bills = findings.size === 0 ? run.bills : await numberedBills(run.parts, passWith(doubts));
+  return { bills: withCarriedBalances(bills, source), doubts: doubts.open };
 }
 
 function inOrderOfTime(one: Period, other: Period): number {
@@ -247,7 +270,7 @@ async function dependentBills(part: Part, bill: Bill, { issued }: Calendar): Pro
   return loaded.some((one) => one && settlesEarlierBill(one)) ? later : [];
 }
 
-function circumstancesOf(part: Part, { source, request, planned }: Pass): BillCircumstances {
+function circumstancesOf(part: Part, { source, request, planned, doubts }: Pass): BillCircumstances {
   const { account, issued, from } = part;
   const isNewest = source.issued.current(account).every(({ number }) => number <= (issued?.number ?? 0));
   return {
@@ -255,6 +278,7 @@ function circumstancesOf(part: Part, { source, request, planned }: Pass): BillCi
     replaces: request.replaces === true && from < request.period.to,
     followsNewBill: planned.has(account) && account !== HOUSE,
     isFollowed: isFollowed(part, source),
+    waits: doubts.open.some((doubt) => doubt.account === account),
     directsPayments: source.paysToNewestBill === true && isNewest,
   };
 }
@@ -276,6 +300,7 @@ async function completeDraft(part: Part, fromLedger: Bill | null, pass: Pass): P
     figures,
     ...recordedRates(part, source.settings),
     ...cancellationOf(kept, request.cancels),
+    ...statedDoubts(part, pass.doubts.decided.get(part)),
   };
   return account === HOUSE ? draft : continuePreviousBill(part, draft, pass);
 }

@@ -34,9 +34,6 @@ export type AdjustmentRequest = {
   readonly forBill?: number | undefined;
   /** The days that it corrects, which the bill shows and which give the tax rate. */
   readonly days?: Days | undefined;
-  /** The kind of line whose tax rate applies. */
-  readonly kind?: string;
-  readonly outages?: string[];
 };
 
 /** @throws EntryError `ENTRY_INVALID` */
@@ -46,7 +43,8 @@ export async function planAdjustment(
 ): Promise<LocalPlan<AdjustmentPreview>> {
   const { dataDirectory, issued, settings } = accounting;
   const date = todayOf(accounting);
-  const { account, amount, isSale, forBill, days, outages, kind = isSale ? "sold" : "adjustment" } = request;
+  const { account, amount, isSale, forBill, days } = request;
+  const kind = isSale ? "sold" : "adjustment";
   assertAmount(amount, settings);
   const text = checkedText(request.text);
   const entry = forBill === undefined ? undefined : await correctedEntry(accounting, account, forBill);
@@ -65,7 +63,6 @@ export async function planAdjustment(
     text,
     forBill,
     days,
-    outages,
     isAdditional: true as const,
     tax: await taxOf(days?.from ?? (bill ? firstSuppliedDay(bill) : date), bill),
   };

@@ -136,7 +136,7 @@ function tablesOf(bill: BillDocument, w: BillMessages): BillContent["tables"] {
     ...chargeTables(bill, w),
     bill.meters.length > 0 && {
       title: w.used,
-      table: { ...meterReadingRows(bill, w), note: compared ?? "" },
+      table: { ...meterReadingRows(bill, { ...w, gapWhy: bill.gapWhy ?? w.gapWhy }), note: compared ?? "" },
     },
     payments.length > 0 && { title: w.paymentsIn, table: paymentRows(payments, w) },
     paymentsSince.length > 0 && { title: w.paymentsAfter, table: paymentRows(paymentsSince, w) },

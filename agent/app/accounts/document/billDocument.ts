@@ -47,6 +47,8 @@ export type BillDocument = BillSpan & {
   /** The share of the metering difference, and the energy that the lines charge. */
   readonly gapWh: number;
   readonly billedWh: number;
+  /** Replaces the usual explanation of the metering difference. */
+  readonly gapWhy?: string | undefined;
   /** The consumption in this period and in the same period a year earlier. Null if that is not known. */
   readonly comparison: { readonly wh: number; readonly lastYearWh: number } | null;
   /** What sharing saved against the supplier's prices. A bill that did not record it never states it. */

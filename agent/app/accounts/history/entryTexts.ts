@@ -12,6 +12,7 @@ import type { Accounting } from "../accounting.ts";
 import { centsOf } from "../bills/figures.ts";
 import { issuedNumbering } from "../bills/numbering.ts";
 import { amountText, signedAmountText } from "../books/reviewAdvice.ts";
+import { decisionTexts } from "../doubts/planDecision.ts";
 import type { Holder } from "../moves/moveHistory.ts";
 import { localText, pointName } from "../site/siteAccounts.ts";
 import { settingChangeTexts, valueChangeTexts } from "./valueTexts.ts";
@@ -38,6 +39,8 @@ export function actionText(action: Action, numbering: Numbering): string {
       return msg`opened the year ${action.year} again`;
     case "adjustment":
       return msg`entered an adjustment`;
+    case "decision":
+      return msg`decided doubts about bills`;
     case "bills":
       return action.first === action.last
         ? msg`issued bill ${printedNumber(numbering, action.first)}`
@@ -73,6 +76,7 @@ export async function detailTexts(accounting: Accounting, action: Action): Promi
     return action.cancels
       ? [msg`bill ${printedNumber(await issuedNumbering(accounting.issued), action.cancels)} is cancelled`]
       : [];
+  if (action.kind === "decision") return decisionTexts(accounting, action.number);
   if (action.kind === "sepa-cancel") return action.accounts.map((one) => msg`account ${one}`);
   if (action.kind !== "adjustment")
     return "bookings" in action ? action.bookings.map((one) => bookingText(one, settings)) : [];

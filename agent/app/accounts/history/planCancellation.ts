@@ -27,14 +27,24 @@ export async function planCancellation(
   if (entry === undefined)
     throw notUndone(msg`no recipient has a bill ${printed}, or a correction has replaced it`);
   const cancelled = await issued.read(entry);
-  const { bills, commit, onLedger } = await accounting.planBills({
+  const {
+    bills,
+    commit,
+    onLedger,
+    preview: run,
+  } = await accounting.planBills({
     named: [entry.account],
     period: { from: entry.from, to: entry.to },
     corrects: true,
     cancels: number,
     mayOmitIssuer: true,
-    mayBeUnregistered: true,
   });
+  if (run.doubts.length > 0)
+    throw notUndone(
+      msg`the values of bill ${printed} have become doubtful`,
+      msg`import a corrected file first`,
+    );
+
   const added = bills.flatMap(({ standing, bill }) => (standing === "new" ? bill : []));
   const correction = added.find(
     ({ corrects, cancels }) => corrects === number && cancels !== cancelled.cancels,

@@ -25,6 +25,7 @@ import { isMoney, itemId, type Movement, withoutReversed } from "../books/moveme
 import { commitAdjustment } from "../books/planAdjustment.ts";
 import { planReopening } from "../books/planYearEnd.ts";
 import { isOffLedger } from "../books/reservedTexts.ts";
+import { planUndoneDecision } from "../doubts/planDecision.ts";
 import { planFormerDetails } from "../planDetails.ts";
 import { adjustmentText } from "./entryTexts.ts";
 import { notUndone } from "./historyError.ts";
@@ -93,6 +94,8 @@ async function undoEntry(accounting: Accounting, { number, action }: HistoryEntr
       return local(await planFormerDetails(accounting, action, number));
     case "adjustment":
       return local(await undoAdjustment(accounting, action.number, number));
+    case "decision":
+      return local(await planUndoneDecision(accounting, action.number, number));
     case "year-closed":
       return local(await planReopening(accounting, action.year, number));
     case "operator-files":

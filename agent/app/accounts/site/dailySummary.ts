@@ -25,6 +25,7 @@ import { laterInterval } from "../../../core/metering/interval.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
 import { type LatePeriod, latePeriodOf, type Tenancy } from "../../../core/site/tenancy.ts";
 import type { IntervalIndex } from "../../../core/units.ts";
+import { type LimitedEnergy, limitedEnergyIn } from "../lateEntries.ts";
 import { addSum, addToTallies, type Sum, soldPartOf, sumOf, type Tallies } from "./tally.ts";
 
 /** The metering points that are listed from interval `at` on. */
@@ -61,12 +62,13 @@ export type SupplierChange = {
   readonly hasOwnSupplier: boolean;
 };
 
-/** A one-off event: a listing of metering points, a change of supplier, an accounts step, late energy or a meter swap. */
+/** A one-off event: a listing of metering points, a change of supplier, an accounts step, late or limited energy, or a meter swap. */
 export type SiteEvent = { readonly height: number } & (
   | Listing
   | SupplierChange
   | CommittedStep
   | LateEvent
+  | ({ readonly kind: "limited" } & LimitedEnergy)
   | ({ readonly kind: "meter-swap"; readonly point: MemberId } & SwapStatement)
 );
 
@@ -124,7 +126,8 @@ export class DailySummaryBuilder {
     this.#period = period;
   }
 
-  add({ header, body }: Block): void {
+  add(block: Block): void {
+    const { header, body } = block;
     const { height } = header;
     const late = (isIn(this.#period, header.from) ? body.late : []).map(({ signed, correction }, place) => ({
       place,
@@ -153,6 +156,8 @@ export class DailySummaryBuilder {
         addTo(this.#passed, point, amount - standing);
       this.#carry = settled.main?.carry ?? this.#carry;
     }
+    for (const limited of limitedEnergyIn(block).filter(({ booked }) => isIn(this.#period, booked)))
+      this.#events.push({ kind: "limited", height, ...limited });
     for (const { signed, refusal } of transactions)
       if (refusal === null)
         this.#events.push(...eventsIn(signed.transaction, height, laterInterval(header.to, 1)));

@@ -8,12 +8,8 @@ import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { msg } from "../../../input/message.ts";
 import type { SharingPeriod } from "../../prices/sharingPeriods.ts";
 import { BillingError } from "../billingError.ts";
-import type { RunBill } from "../bills/planRun.ts";
 import { localText } from "../site/siteAccounts.ts";
 import type { StreetAccounts } from "./streetAccounts.ts";
-
-/** What the issuer of a street's bills must know. The command and the web UI have a text for each. */
-export type SharingWarning = "unanswered" | "unregistered" | "followsCommunity";
 
 /** Returns the first time with an answer that overlaps a period, or undefined. */
 export function firstWith(
@@ -33,29 +29,13 @@ export function assertBillable(
   street: StreetAccounts,
   answers: readonly SharingPeriod[],
   period: Period,
-  mayBeUnregistered: boolean,
 ): void {
   const registered = firstWith(answers, "registered", period);
-  const found = registered ?? (mayBeUnregistered ? undefined : firstWith(answers, "unregistered", period));
+  const found = registered ?? firstWith(answers, "unregistered", period);
   if (found === undefined) return;
   const was = registered ? msg`a registered community` : msg`not registered`;
   const until = found.to < period.to ? msg` to ${localText(street, found.to)}` : "";
   throw new BillingError(registered ? "BILL_REGISTERED" : "BILL_UNREGISTERED", {
     why: msg`the street was ${was} from ${localText(street, found.from)}${until}`,
   });
-}
-
-/** Returns the warnings about the new bills of a run. */
-export function sharingWarnings(
-  answers: readonly SharingPeriod[],
-  planned: readonly RunBill[],
-): readonly SharingWarning[] {
-  const warnings = planned
-    .filter(({ standing }) => standing === "new")
-    .flatMap(({ part, bill }): readonly (SharingWarning | undefined)[] => [
-      firstWith(answers, null, part) && "unanswered",
-      firstWith(answers, "unregistered", part) && "unregistered",
-      bill.followsCommunity && "followsCommunity",
-    ]);
-  return [...new Set(warnings)].flatMap((warning) => warning ?? []);
 }

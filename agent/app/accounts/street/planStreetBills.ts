@@ -10,6 +10,7 @@ import { groupsOf } from "../../../base/groupsOf.ts";
 import { totalOf } from "../../../base/totalOf.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { COMMUNITY_DIRECTORY } from "../../../config/stored/communityFile.ts";
+import { readDecisions } from "../../../config/stored/decisionsFile.ts";
 import type { Dues } from "../../../core/ledger/reports/dues.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { isNamedAccount } from "../../../core/market/accounts.ts";
@@ -22,18 +23,17 @@ import { currenciesOf } from "../bills/currencies.ts";
 import { type Difference, findDifferences, type Reach } from "../bills/findDifferences.ts";
 import type { IssuedSeries } from "../bills/issuedSeries.ts";
 import { assertNotBilledIn, billedTimes, readOtherBills } from "../bills/otherSource.ts";
-import { type Drafts, planRun, type Run, type RunRequest } from "../bills/planRun.ts";
-import type { Part } from "../bills/runParts.ts";
+import { type BillSource, type Drafts, planRun, type Run, type RunRequest } from "../bills/planRun.ts";
+import { type Part, without } from "../bills/runParts.ts";
 import { roundingShareOf, withRoundingShare } from "../bills/runRounding.ts";
 import { byAccount } from "../books/accountRecords.ts";
 import { taxedAdjustments } from "../books/adjustmentTax.ts";
+import { streetFindings } from "../doubts/streetFindings.ts";
 import { localText } from "../site/siteAccounts.ts";
 import { addOpeningDifferences, pendingByEnd } from "./billedDifferences.ts";
-import { assertBillable, type SharingWarning, sharingWarnings } from "./billedSharing.ts";
+import { assertBillable } from "./billedSharing.ts";
 import { streetDrafter } from "./draftStreetBill.ts";
 import type { Household } from "./households.ts";
-import { unbilledWarnings, uncheckedWarnings } from "./lateEnergyWarnings.ts";
-
 import { allPayments } from "./paymentsArchive.ts";
 import { type BillPart, isHeld, type PartSums, sumParts } from "./periodCharges.ts";
 import { streetRedrafter } from "./redraftStreetBills.ts";
@@ -49,7 +49,6 @@ export type StreetDrafts = Drafts & {
   readonly ledgerCents: number | null;
   /** Every household's sums for the whole period, or null if its blocks are pruned. */
   readonly periodSums: readonly PartSums[] | null;
-  readonly warnings: readonly string[];
 };
 
 /**
@@ -60,13 +59,8 @@ export type StreetDrafts = Drafts & {
 export async function planStreetBills(
   street: StreetAccounts,
   issued: IssuedSeries,
-  request: RunRequest & { readonly mayBeUnregistered?: boolean },
-): Promise<
-  Run<StreetDrafts> & {
-    readonly sharingWarnings: readonly SharingWarning[];
-    readonly lateWarnings: readonly string[];
-  }
-> {
+  request: RunRequest,
+): Promise<Run<StreetDrafts>> {
   const { ledger, modules } = street;
   assertSettled(street, request.period);
   const { payments } = await allPayments(street);
@@ -74,14 +68,13 @@ export async function planStreetBills(
     from: street.genesis.firstInterval,
     to: street.state.nextInterval,
   });
-  const { mayBeUnregistered = false } = request;
   const community = await readOtherBills(join(modules.dataDirectory, COMMUNITY_DIRECTORY), "community");
   const intervalAt = (atMs: number) => intervalIndex(Math.ceil(atMs / street.genesis.intervalMs));
   const excluded = [
     ...answers.filter(({ sharing }) => isCommunity(sharing)),
     ...billedTimes(community).map(({ fromMs, toMs }) => ({ from: intervalAt(fromMs), to: intervalAt(toMs) })),
   ];
-  const source = {
+  const source: BillSource<StreetDrafts> = {
     ...(await streetInputs(street, issued)),
     lastNumber: issued.entries.length,
     paysToNewestBill: true,
@@ -89,18 +82,18 @@ export async function planStreetBills(
     excludedBefore: (interval: number) => excluded.filter(({ to }) => to <= interval),
     draft: (parts: readonly Part[], period: Period, compared: readonly Part[]) =>
       drafts(street, issued, parts, { ...request, period, compared }, payments, answers),
+    decisions: await readDecisions(modules.dataDirectory),
+    findDoubts: (planned) => streetFindings(street, answers, source, planned),
   };
   // The period is checked even if it has no charges, so that the refusal names the source to bill from.
-  assertBillable(street, answers, request.period, true);
+  // Earlier releases could bill an unregistered time, and such a bill can still be corrected.
+  const unbilled = without(request.period, issued.entries);
+  for (const period of unbilled) assertBillable(street, answers, period);
   const run = await planRun(source, request);
   for (const { standing, part } of run.bills)
-    if (standing === "new") assertBillable(street, answers, part, mayBeUnregistered);
+    if (standing === "new" && part.issued === null) assertBillable(street, answers, part);
   assertNotBilledIn(community, run.bills);
-  return {
-    ...run,
-    sharingWarnings: sharingWarnings(answers, run.bills),
-    lateWarnings: [...run.drafted.warnings, ...(await unbilledWarnings(street, answers, run.bills))],
-  };
+  return run;
 }
 
 /** Lists a street's bills that no longer match their inputs. */
@@ -205,7 +198,6 @@ async function drafts(
     redraft,
     ledgerCents: inside?.whole.ledgerCents ?? null,
     periodSums: inside?.whole.sums ?? null,
-    warnings: uncheckedWarnings(street, sums),
   };
 }
 

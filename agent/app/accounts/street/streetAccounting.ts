@@ -7,6 +7,7 @@ import type { TransactionContent } from "../../../core/ledger/state/transaction.
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { dateAt, firstOfDate, laterDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { refusedTexts } from "../../admin/readQueue.ts";
 import { readDueUpgrade } from "../../admin/upgrade.ts";
 import type { LedgerPlan } from "../../plan.ts";
@@ -179,9 +180,8 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
       unread: unreadIn(street, households, period),
       lacksEarlierBills,
       isUnconfirmed: await lacksConfirmation(street),
-      sharingWarnings: run.sharingWarnings,
       ...advice,
-      warnings: [...run.lateWarnings, ...advice.warnings],
+      warnings: [...communityNotes(run), ...advice.warnings],
     },
     commit: async () => {
       await issueBills(streetAccounting(street), chainIdOf(street.genesis), bills);
@@ -190,6 +190,13 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
     bills,
     onLedger: null,
   };
+}
+
+function communityNotes({ bills }: Run<unknown>): readonly string[] {
+  if (!bills.some(({ standing, bill }) => standing === "new" && bill.followsCommunity)) return [];
+  return [
+    msg`these bills leave out the time in which each home had its own supplier contract; a home's first bill also leaves out all time before that, which you can bill separately`,
+  ];
 }
 
 function paymentsPlan(

@@ -46,7 +46,7 @@ export function Balances({ accounts, item }: ScreenProps): VNode {
   if (item === "reminders") return <Mail accounts={accounts} days={null} />;
   if (item === "move" && kind === "site") return <MoveForm accounts={accounts} />;
   if (item === "list" && kind !== "street") return kind === "site" ? <MoveList /> : <MemberList />;
-  const own = accounts.accounts.find(({ account }) => account === item.split("_")[0]);
+  const own = accounts.accounts.find(({ account }) => account === item);
   if (routeParts()[1] === "member" && kind === "community") return <MemberForm own={own} />;
   if (own === undefined) return <AllBalances accounts={accounts} />;
   if (routeParts()[1] === "erase") return <Erase account={own.account} />;

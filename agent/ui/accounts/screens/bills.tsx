@@ -3,7 +3,6 @@
 import type { VNode } from "preact";
 import { useContext, useLayoutEffect } from "preact/hooks";
 import type { LateEnergy } from "../../../api/printed/bills.ts";
-import type { Doubt } from "../../../api/printed/community.ts";
 import type { Days } from "../../../app/accounts/accounting.ts";
 import type { BillsPreview } from "../../../app/accounts/accountingViews.ts";
 import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
@@ -28,8 +27,8 @@ import { accountText, billNumber, dayAfter, homeText, money, periodText, t } fro
 import { Warnings } from "../warnings.tsx";
 import { billableMonths, billableParts } from "./billPeriods.ts";
 import { allocationText, checkText, standingText } from "./billTexts.ts";
-import { CounterNotice } from "./counterWarning.tsx";
 import { CancelledBills, Differences } from "./differences.tsx";
+import { Doubts } from "./doubts.tsx";
 import { Mail } from "./mail.tsx";
 import { PayeeNote } from "./payee.tsx";
 
@@ -55,9 +54,9 @@ function PeriodBills({ accounts }: AccountsProps): VNode {
     last: proposed ? dayAfter(proposed.to, -1) : "",
   });
   const month = months.find((one) => one.from === values.period);
-  const review = (corrects: boolean, accepted?: Doubt[]) => {
+  const review = (corrects: boolean) => {
     const days = month ?? { from: values.from, to: values.last && dayAfter(values.last) };
-    actions.review({ kind: "bills", days, corrects, accepted });
+    actions.review({ kind: "bills", days, corrects });
   };
   // The form then shows the corrected period, so that the buttons after a refusal repeat that run.
   const correct = (days: Days) => {
@@ -66,7 +65,6 @@ function PeriodBills({ accounts }: AccountsProps): VNode {
     bind("last").onChange(dayAfter(days.to, -1));
     actions.review({ kind: "bills", days, corrects: true });
   };
-  const doubts = actions.refusal.value?.detail.doubts;
   useCurrentPreview(accounts, month);
   const options = months.map((one): Option => [one.from, periodText(one)]);
   return (
@@ -88,20 +86,9 @@ function PeriodBills({ accounts }: AccountsProps): VNode {
         </div>
       </ChangeForm>
       {actions.refusal.value?.code === "BILL_FILE_LOST" && <CorrectButton onClick={() => review(true)} />}
-      {typeof doubts === "string" && (
-        <p class="buttons">
-          <Button
-            onClick={() =>
-              review(actions.refusal.value?.detail.corrects === true, doubts.split(" ") as Doubt[])
-            }
-          >
-            {t.community.accept}
-          </Button>
-          <span class="quiet">{t.community.acceptText}</span>
-        </p>
-      )}
       <div>
         {open && <Differences {...open.preview.differences} onCorrect={correct} />}
+        {open && <Doubts open={open} onDone={() => replan(actions, open, open.change)} />}
         {open && <Preview accounts={accounts} open={open} />}
       </div>
     </>
@@ -128,10 +115,10 @@ async function replan(actions: ScreenActions, open: OpenReview, change: ChangeRe
   if (actions.open.value === open) actions.open.value = updated;
 }
 
-function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview<"bills"> }): VNode {
+function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview<"bills"> }): VNode | null {
   const actions = useContext(Actions);
   const { bills, check, allocation, unread, unnamed, lacksEarlierBills } = open.preview;
-  if (bills.length === 0) return <p class="quiet">{t.bills.none}</p>;
+  if (bills.length === 0) return open.preview.doubts.length > 0 ? null : <p class="quiet">{t.bills.none}</p>;
   const count = (wanted: Bill["standing"]) => bills.filter(({ standing }) => standing === wanted).length;
   const drafts = count("new");
   const onDone = () => replan(actions, open, { ...open.change, corrects: false, replaces: false });
@@ -141,12 +128,6 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
       {unread.length > 0 && <p class="notice">{t.bills.unread(unread.map(homeText).join(", "))}</p>}
       {unnamed.length > 0 && <p class="notice">{t.bills.unnamed(unnamed.join(", "))}</p>}
       {lacksEarlierBills && <p class="notice bad">{t.bills.lacksEarlier}</p>}
-      {open.preview.sharingWarnings?.map((kind) => (
-        <p class="notice">{t.bills.sharing[kind]}</p>
-      ))}
-      {open.preview.counterWarnings?.map((warning) => (
-        <CounterNotice {...warning} />
-      ))}
       <Notes {...open} />
       {count("outdated") > 0 && (
         <div class="notice bad">
@@ -180,31 +161,14 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
   );
 }
 
-function Notes(open: OpenReview<"bills">): VNode {
-  const actions = useContext(Actions);
-  const { warnings, otherPeriods, lateEnergy, lateCredits, bills } = open.preview;
-  const success = { done: t.items.adjust.done, onDone: () => replan(actions, open, open.change) };
-  const isIssued = (bill: number) =>
-    bills.some(({ number, standing }) => number === bill && standing === "issued");
+function Notes({ preview }: OpenReview<"bills">): VNode {
+  const { warnings, otherPeriods, lateEnergy, bills } = preview;
   return (
     <>
       {otherPeriods.length > 0 && <p class="notice">{t.items.otherPeriods(otherPeriods.length)}</p>}
       <Warnings texts={warnings} />
       <CancelledBills bills={bills} />
       {lateEnergy.length > 0 && <LateEnergyNote late={lateEnergy} />}
-      {lateCredits.map(({ account, bill, cents }) => (
-        <p class="notice">
-          {t.items.excess(accountText(account), money(cents))}{" "}
-          {isIssued(bill) && (
-            <Button
-              kind="link"
-              onClick={() => actions.saveDetails({ kind: "late-credit", account, bill }, success)}
-            >
-              {t.items.creditExcess}
-            </Button>
-          )}
-        </p>
-      ))}
     </>
   );
 }
@@ -215,7 +179,7 @@ function LateEnergyNote({ late }: { readonly late: LateEnergy }): VNode {
   return <p class="notice">{t.bills.late(total("consumedWh"), total("generatedWh"), accounts)}</p>;
 }
 
-function BillTable({ preview, change: { days, corrects, replaces, accepted } }: OpenReview<"bills">): VNode {
+function BillTable({ preview, change: { days, corrects, replaces } }: OpenReview<"bills">): VNode {
   const actions = useContext(Actions);
   const headings = t.bills.columns;
   const name = (bill: Bill) => (
@@ -227,9 +191,7 @@ function BillTable({ preview, change: { days, corrects, replaces, accepted } }: 
     if (standing === "waiting") return null;
     const save = () =>
       actions.download(
-        standing === "new"
-          ? { kind: "drafts", days, corrects, replaces, accepted, account }
-          : { kind: "bill", number },
+        standing === "new" ? { kind: "drafts", days, corrects, replaces, account } : { kind: "bill", number },
       );
     return (
       <button type="button" class="link" onClick={save} aria-label={`PDF, ${accountText(account)}`}>

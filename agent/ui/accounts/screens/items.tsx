@@ -9,17 +9,11 @@ import { type Column, Table } from "../../shared/table.tsx";
 import { Actions, job } from "../actions.ts";
 import { Figure, Head, Noted, numberColumn, type ScreenProps } from "../components.tsx";
 import { ChangeForm, DetailsForm, useChangeFields } from "../forms.tsx";
-import { accountText, billNumber, dayAfter, dayText, money, t } from "../messages.ts";
+import { accountText, billNumber, dayText, money, t } from "../messages.ts";
 
-type AdjustmentProps = { readonly account: string; readonly days: typeof NO_DAYS; onDone(): Promise<void> };
+type AdjustmentProps = { readonly account: string; onDone(): Promise<void> };
 
-const WITH_DAYS = /^(\w+)_(\d{4}-\d\d-\d\d)_(\d{4}-\d\d-\d\d)$/;
-const NO_DAYS = { firstDay: "", lastDay: "" };
-
-/** The item is an account, which may be followed by the days of an adjustment, as in `0002_2027-03-01_2027-03-08`. */
-export function Items({ accounts, item }: ScreenProps): VNode {
-  const [, account = item, from, to] = WITH_DAYS.exec(item) ?? [];
-  const days = from && to && Date.parse(to) ? { firstDay: from, lastDay: dayAfter(to, -1) } : NO_DAYS;
+export function Items({ accounts, item: account }: ScreenProps): VNode {
   const actions = useContext(Actions);
   const [view, setView] = useState<AccountItemsView | null>(null);
   const load = async () => setView((await job<AccountItemsView>("items", { account })).result);
@@ -30,7 +24,7 @@ export function Items({ accounts, item }: ScreenProps): VNode {
         <LinkButton href={`#/accounts/people/${account}`} text={t.items.details} />
       </Head>
       {view && <Overview {...view} today={accounts.today} />}
-      {view && <Adjustment account={account} days={days} onDone={load} />}
+      {view && <Adjustment account={account} onDone={load} />}
     </>
   );
 }
@@ -93,7 +87,7 @@ function Overview({
   );
 }
 
-function Adjustment({ account, days, onDone }: AdjustmentProps): VNode {
+function Adjustment({ account, onDone }: AdjustmentProps): VNode {
   const actions = useContext(Actions);
   const open = actions.reviewOf("adjustment");
   const { values, bind, reset } = useChangeFields({
@@ -102,7 +96,8 @@ function Adjustment({ account, days, onDone }: AdjustmentProps): VNode {
     amount: "",
     text: "",
     bill: "",
-    ...days,
+    firstDay: "",
+    lastDay: "",
   });
   const { way, supply, ...typed } = values;
   const review = () =>

@@ -233,14 +233,6 @@ export const de: Texts = {
     standings: { waiting: "wartet auf Bestätigung", issued: "ausgestellt", outdated: "veraltet" },
     corrects: (number) => `ersetzt Nr. ${number}`,
     unnamed: (accounts) => `Für ${accounts} ist kein Empfänger eingetragen.`,
-    sharing: {
-      unanswered:
-        "Ihre Gemeinschaft hatte nicht angegeben, ob die Haushalte einen gemeinsamen Stromvertrag haben. Ohne ihn zahlen Käufer geteilten Strom womöglich doppelt. Die Verwaltung kann das unter „Preise ändern“ angeben.",
-      unregistered:
-        "Ihre Gemeinschaft war in diesem Zeitraum nicht registriert. Käufer zahlen geteilte Energie daher doppelt.",
-      followsCommunity:
-        "Diese Rechnungen lassen die Zeit aus, in der jeder Haushalt seinen eigenen Stromvertrag hatte. Die erste Rechnung eines Haushalts lässt auch die Zeit davor aus. Diese können Sie gesondert abrechnen.",
-    },
     lacksEarlier:
       "Dieses Gateway hat keine Rechnungen für die Zeit direkt vor diesem Zeitraum. Falls welche ausgestellt wurden, stellen Sie sie zuerst aus einer Sicherung wieder her. Sonst werden ihre Nummern erneut vergeben.",
     late: (consumed, generated, accounts) =>

@@ -56,8 +56,6 @@ export const deCommunity: typeof enCommunity = {
   allocation: (bought, sold) =>
     `Der Netzbetreiber hat für diesen Zeitraum ${bought} Bezug und ${sold} Lieferung zugeordnet.`,
   billed: (bought, sold) => `Diese Rechnungen enthalten ${bought} und ${sold}.`,
-  accept: "Diese Werte akzeptieren",
-  acceptText: "Sie können diese Werte trotzdem abrechnen. Die Rechnungen nennen dann den Vorbehalt.",
   members: {
     listText:
       "Wählen Sie den Export von eegfaktura oder eine CSV- oder xlsx-Datei mit den Spalten Name und Zählpunkt und einer Zeile je Zählpunkt. Sie kann auch Konto, Adresse, den ersten und den letzten Tag, Tarif, Anfangssaldo und Bankverbindung enthalten.",

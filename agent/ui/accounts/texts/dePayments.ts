@@ -1,5 +1,7 @@
 /** The German texts of the Payments screens. */
 
+import { CAUSE_TEXTS } from "../../../app/accounts/doubts/causeMessages.ts";
+
 import type { enPayments } from "./enPayments.ts";
 
 const payments = (count: number) => (count === 1 ? "1 Zahlung" : `${count} Zahlungen`);
@@ -212,27 +214,36 @@ export const dePayments: typeof enPayments = {
       `Die Rechnungen enthalten außerdem ${amount} für Beiträge, Berichtigungen und andere Zeiträume.`,
     otherPeriods: (count) =>
       `Die Liste enthält auch ${count === 1 ? "1 Rechnung" : `${count} Rechnungen`} für andere Tage, weil die Rechnungen eines Haushalts lückenlos aufeinander folgen müssen. Wählen Sie zum Herunterladen jene Tage als Zeitraum.`,
-    excess: (account, amount) =>
-      `${account} zahlt für nachträglich gemeldete Energie ${amount} mehr als zum Durchschnittspreis.`,
-    creditExcess: "Auf der nächsten Rechnung erstatten",
   },
-  counters: {
-    meters: { generation: "Erzeugungszähler", consumption: "Verbrauchszähler", grid: "Netzzähler" },
-    ongoing: (meter, name, first) =>
-      `Der ${meter} von ${name} zählt seit dem ${first} wahrscheinlich falsch. Diese Rechnungen können daher falsch sein.`,
-    ended: (meter, name, first, last) =>
-      `Der ${meter} von ${name} hat vom ${first} bis zum ${last} wahrscheinlich falsch gezählt. Diese Rechnungen können daher falsch sein.`,
-    scale: (factor) =>
-      `Vermutlich stimmt die Skalierung nicht: Er zählte etwa das ${factor.toLocaleString("de", { maximumFractionDigits: 6 })}-Fache der Energie, die sich aus seiner Leistung ergibt.`,
-    uncounted:
-      "Er hat einen Teil der Energie nicht erfasst. Fragen Sie zuerst den Installateur, ob der Zähler sie nachgetragen hat. Dann ist nichts zu berichtigen.",
-    direction: "Vermutlich haben seine Zählwerke oder seine Leistung die falsche Richtung.",
-    exchanged: "Vermutlich sind seine Zählwerke für Bezug und Einspeisung vertauscht.",
-    repair: "Lassen Sie den Zähler oder seine Einstellungen korrigieren.",
-    advice:
-      "Sie können die Rechnungen trotzdem ausstellen. Da sie den signierten Messwerten folgen, erfassen Sie die Differenz als Berichtigung.",
-    adjusted: (accounts) => `Für ${accounts} ist in dieser Zeit bereits eine Berichtigung erfasst.`,
-    adjust: (account) => `Berichtigung für ${account} erfassen`,
+  doubts: {
+    causes: CAUSE_TEXTS.de,
+    waits: (count) =>
+      count === 1
+        ? "Eine Rechnung wartet auf Ihre Entscheidung."
+        : `${count} Rechnungen warten auf Ihre Entscheidung.`,
+    show: "Konten anzeigen",
+    sale: "gelieferte Energie",
+    factor: (factor) =>
+      `etwa das ${factor.toLocaleString("de", { maximumFractionDigits: 6 })}-Fache der wahren Energie gezählt`,
+    proposals: {
+      none: () => "Es gibt keinen Vorschlag.",
+      keep: () => "Vorschlag: die Rechnung unverändert lassen.",
+      credit: (amount) => `Vorschlag: ${amount} gutschreiben.`,
+      charge: (amount) => `Vorschlag: ${amount} zusätzlich berechnen.`,
+    },
+    appliesTo: "Entscheiden für",
+    all: "Alle genannten",
+    decision: "Ihre Entscheidung",
+    choices: {
+      accept: "Vorschlag annehmen",
+      keep: "Rechnung unverändert lassen",
+      credit: "Anderen Betrag gutschreiben",
+      charge: "Anderen Betrag berechnen",
+    },
+    amount: "Betrag einschließlich Steuer",
+    always: "Künftig immer so entscheiden, wenn das wieder vorkommt",
+    decide: "Entscheidung speichern",
+    done: "Ihre Entscheidung ist gespeichert, und die Rechnung wird sie nennen. Im Verlauf können Sie sie rückgängig machen.",
   },
   sepa: {
     retry: "Auch zurückgegebene Aufträge wiederholen",

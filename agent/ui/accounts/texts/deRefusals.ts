@@ -102,7 +102,6 @@ export const deRefusals: typeof enRefusals = {
       "Dieser Zeitraum ist schon abgerechnet, nach den eigenen Zählern der Haushalte oder nach den Werten des Netzbetreibers. Wählen Sie einen anderen Zeitraum.",
     HISTORY_NOT_UNDONE: "Das lässt sich nicht rückgängig machen.",
     COMMUNITY_BUSY: "Die Konten wurden inzwischen geändert. Wiederholen Sie Ihre Änderung.",
-    COMMUNITY_DOUBTFUL: "Die Werte des Netzbetreibers für diesen Zeitraum sind zweifelhaft.",
     COMMUNITY_HANDED_OVER:
       "Diese Konten wurden übergeben. Hier können Sie sie nur noch lesen. Ändern Sie sie an ihrem neuen Ort.",
     COMMUNITY_INCOMPLETE:
@@ -130,6 +129,8 @@ export const deRefusals: typeof enRefusals = {
     BILL_UNREGISTERED:
       "Ihre Gemeinschaft war in diesem Zeitraum nicht registriert. Die Stromanbieter haben die geteilte Energie abgerechnet, Käufer würden sie also doppelt bezahlen.",
     BILL_NOT_SETTLED: "Das Kontobuch hat diesen Zeitraum noch nicht abgeschlossen.",
+    DOUBT_UNKNOWN:
+      "Dieser Fall hat sich geändert oder ist schon entschieden. Öffnen Sie den Zeitraum erneut.",
     BILL_OVERLAPS:
       "Eine ausgestellte Rechnung reicht über diesen Zeitraum hinaus. Wählen Sie einen Zeitraum, der sie enthält.",
     BOOKS_BUSY:

@@ -204,13 +204,6 @@ export const en = {
     standings: { waiting: "waiting for confirmation", issued: "issued", outdated: "outdated" },
     corrects: (number: string) => `replaces no. ${number}`,
     unnamed: (accounts: string) => `No recipient is set for ${accounts}.`,
-    sharing: {
-      unanswered:
-        "Your street had not said whether its homes share one electricity contract. If they do not, buyers may pay twice for shared energy. The administrator can answer under “Change prices”.",
-      unregistered: "Your street was not registered in this period, so buyers pay twice for shared energy.",
-      followsCommunity:
-        "These bills leave out the time in which each home had its own electricity contract. A home’s first bill also leaves out all time before that, which you can bill separately.",
-    },
     lacksEarlier:
       "This gateway has no bills for the time just before this period. If any were issued, restore them from a backup first, or their numbers will be used again.",
     late: (consumed: string, generated: string, accounts: string) =>

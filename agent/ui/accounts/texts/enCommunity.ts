@@ -53,8 +53,6 @@ export const enCommunity = {
   allocation: (bought: string, sold: string) =>
     `The grid operator has allocated purchases of ${bought} and sales of ${sold} for this period.`,
   billed: (bought: string, sold: string) => `These bills have ${bought} and ${sold}.`,
-  accept: "Accept these values",
-  acceptText: "You can bill these values all the same. The bills then state the doubt.",
   members: {
     listText:
       "Select the export of eegfaktura, or a CSV or xlsx file with the columns name and metering point, and one row for each point. It may also have the account, the address, the first and the last day, the tariff, the opening balance and bank details.",

@@ -1,6 +1,7 @@
 /** The English texts of the Payments screens. */
 
 import type { ImportRow } from "../../../app/accounts/accountingViews.ts";
+import { CAUSE_TEXTS } from "../../../app/accounts/doubts/causeMessages.ts";
 import type { ColumnField } from "../../../config/stored/bankImportsFile.ts";
 
 const payments = (count: number) => (count === 1 ? "1 payment" : `${count} payments`);
@@ -211,27 +212,34 @@ export const enPayments = {
       `The bills also have ${amount} of fees, adjustments and amounts for other periods.`,
     otherPeriods: (count: number) =>
       `The list also has ${count === 1 ? "1 bill" : `${count} bills`} for other days, because a home’s bills must follow each other without a gap. To download them, choose those days as the period.`,
-    excess: (account: string, amount: string) =>
-      `${account} pays ${amount} more for late energy than at the mean price.`,
-    creditExcess: "Credit it on the next bill",
   },
-  counters: {
-    meters: { generation: "generation meter", consumption: "consumption meter", grid: "grid meter" },
-    ongoing: (meter: string, name: string, first: string) =>
-      `The ${meter} of ${name} has probably counted wrongly since ${first}, so these bills may be wrong.`,
-    ended: (meter: string, name: string, first: string, last: string) =>
-      `The ${meter} of ${name} probably counted wrongly from ${first} to ${last}, so these bills may be wrong.`,
-    scale: (factor: number) =>
-      `The likely cause is a wrong scale: it counted about ${factor.toLocaleString("en", { maximumFractionDigits: 6 })} times the energy that its power implies.`,
-    uncounted:
-      "It missed some energy. First ask the installer whether its counter has caught up, because nothing is owed then.",
-    direction: "The likely cause is that its counters or its power have the wrong direction.",
-    exchanged: "The likely cause is that its import and export counters have changed places.",
-    repair: "Ask the installer to correct the meter or its settings.",
-    advice:
-      "You can still issue the bills. They follow the signed readings, so enter the difference as an adjustment.",
-    adjusted: (accounts: string) => `An adjustment in this time is already entered for ${accounts}.`,
-    adjust: (account: string) => `Enter an adjustment for ${account}`,
+  doubts: {
+    causes: CAUSE_TEXTS.en,
+    waits: (count: number) =>
+      count === 1 ? "One bill waits for your decision." : `${count} bills wait for your decision.`,
+    show: "Show the accounts",
+    sale: "energy delivered",
+    factor: (factor: number) =>
+      `counted about ${factor.toLocaleString("en", { maximumFractionDigits: 6 })} times the true energy`,
+    proposals: {
+      none: (_: string) => "There is no proposal.",
+      keep: (_: string) => "Proposal: keep the bill as it is.",
+      credit: (amount: string) => `Proposal: credit ${amount}.`,
+      charge: (amount: string) => `Proposal: charge ${amount} more.`,
+    },
+    appliesTo: "Decide for",
+    all: "All of these",
+    decision: "Your decision",
+    choices: {
+      accept: "Accept the proposal",
+      keep: "Keep the bill as it is",
+      credit: "Credit another amount",
+      charge: "Charge another amount",
+    },
+    amount: "Amount, including tax",
+    always: "Decide in the same way whenever this happens again",
+    decide: "Save the decision",
+    done: "Your decision is saved, and the bill will state it. You can undo it under History.",
   },
   sepa: {
     retry: "Also repeat the returned orders",

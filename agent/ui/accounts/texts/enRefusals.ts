@@ -100,7 +100,6 @@ export const enRefusals = {
       "This period already has bills, from the homes’ own meters or from the grid operator’s figures. Choose another period.",
     HISTORY_NOT_UNDONE: "This cannot be undone.",
     COMMUNITY_BUSY: "The accounts were changed in the meantime. Make your change again.",
-    COMMUNITY_DOUBTFUL: "The grid operator’s values for this period are doubtful.",
     COMMUNITY_HANDED_OVER:
       "These accounts were handed over, so you can only read them here. Make changes where they have moved to.",
     COMMUNITY_INCOMPLETE:
@@ -126,6 +125,7 @@ export const enRefusals = {
     BILL_UNREGISTERED:
       "Your street was not registered in this period. The suppliers have billed the shared energy, so buyers would pay for it twice.",
     BILL_NOT_SETTLED: "The ledger has not settled this period yet.",
+    DOUBT_UNKNOWN: "This doubt has changed or is already decided. Open the period again.",
     BILL_OVERLAPS: "An issued bill reaches beyond this period. Choose a period that contains it.",
     BOOKS_BUSY: "Another change was signed first. Try again after the next interval.",
     BOOKS_GONE: "The gateway no longer has the data for that time.",

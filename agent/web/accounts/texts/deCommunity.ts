@@ -14,7 +14,6 @@ export const deCommunity = {
   "the sellers' price is above the buyers' price, so the community makes a loss": "der Preis für Lieferung liegt über dem Preis für Bezug, daher macht die Gemeinschaft Verlust",
   "on {0}": "am {0:day}",
   "from {0} to {1}": "vom {0:day} bis zum {1:day}",
-  "import a corrected file; or add {0}, which the bills then state": "importieren Sie eine korrigierte Datei, oder rechnen Sie trotzdem ab, was die Rechnungen dann vermerken",
   "{0} has no {1} {2}": "{2} fehlt der {1:term}",
   "metering point {0} of account {1}": "Zählpunkt {0} von Konto {1}",
   "{0} has no values {1}": "{0} hat {1} keine Werte",

@@ -11,7 +11,7 @@ import { listMembers } from "./operator.ts";
 import { MICRO_PER_CENT, type Party, totalIn } from "./oracle.ts";
 import { termsOn } from "./plan.ts";
 import { decimal } from "./statements.ts";
-import { command, signing, type World } from "./world.ts";
+import { attempt, command, signing, type World } from "./world.ts";
 
 type Period = World["periods"][number];
 
@@ -130,9 +130,22 @@ async function issue(
   const args = [
     ...["bill", "--all", "--from", from, "--to", to, "--out", join(world.directory, "bills"), "--json"],
     ...(world.kind === "site" ? signing(world) : ["--yes"]),
-    ...(world.kind === "community" ? ["--accept", "provisional"] : []),
     ...options,
   ];
+  // The audit computes what the ledger or the operator's values charge, so every doubt leaves its bill as it is.
+  const corrects = options.filter((option) => option === "--correct" || option === "--replace");
+  await attempt(world, [
+    "books",
+    "decide",
+    "--all",
+    "--from",
+    from,
+    "--to",
+    to,
+    "--keep",
+    "--yes",
+    ...corrects,
+  ]);
   const isRecorded = (await isWithinPeriod(world, args, from)) && (await maybeKilled(world, args)) !== null;
   const run = await command(world, args);
   if (run === null) return null;

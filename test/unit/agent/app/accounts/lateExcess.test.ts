@@ -1,7 +1,7 @@
 /** What accounts paid for late energy beyond the supplier's mean prices. Intervals count from the ledger's first. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { lateExcessIn } from "../../../../../agent/app/accounts/lateExcess.ts";
+import { excessesFrom, siteLateExcess } from "../../../../../agent/app/accounts/lateExcess.ts";
 import { NO_BYLAWS } from "../../../../../agent/core/council/bylaws.ts";
 import { encodeBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
 import { FIRST_INTERVAL as FIRST, testEnrolment } from "../../../../support/ledger/chainBuilder.ts";
@@ -65,24 +65,20 @@ function ledgerOf(bodies, { head = stateWith({ consumed: 1n }), base = {}, mode 
   };
 }
 
-async function excesses(accounting, [from, to]) {
-  const found = await lateExcessIn(accounting, { from: FIRST + from, to: FIRST + to });
+async function excesses(site, [from, to]) {
+  const found = await siteLateExcess(site, { from: FIRST + from, to: FIRST + to });
   const at = (ms) => ms / 900_000 - FIRST;
   return found.map(
     ({ account, fromMs, toMs, microCoins }) => `${account} ${at(fromMs)}-${at(toMs)} ${microCoins}`,
   );
 }
 
-function inStreet(bodies, options = {}, period = [0, 6]) {
-  const ledger = ledgerOf(bodies, options);
-  const households = [
-    { account: "0001", keys: new Set([MEMBER]) },
-    { account: "0002", keys: new Set() },
-  ];
-  return excesses(
-    { kind: "street", street: { ledger, households, genesis: ledger.context.genesis } },
-    period,
-  );
+/** Returns the excesses that the blocks of a period have booked. */
+async function inStreet(bodies, options = {}, [from, to] = [0, 6]) {
+  const found = await excessesFrom(ledgerOf(bodies, options), { from: FIRST + from, to: FIRST + to }, 0);
+  return found
+    .filter(({ member, booked }) => member === MEMBER && FIRST + from <= booked && booked < FIRST + to)
+    .map(({ outage }) => `0001 ${outage.from - FIRST}-${outage.to - FIRST} ${outage.amount}`);
 }
 
 test("the excess is what a household paid beyond the mean prices of its outage", async () => {
@@ -107,7 +103,6 @@ test("there is no excess at the mean price, without a policy, or if the house or
     { against: "house" },
   ])
     assert.equal(await inStreet({ 4: late(changes) }), []);
-  assert.equal(await excesses({ kind: "community" }, [0, 6]), []);
 });
 
 test("on an island, the mean is that of the highest prices, and late generation is worth nothing", async () => {
@@ -142,7 +137,7 @@ test("a gap that the GridAdmin has closed counts like a late reading", async () 
   assert.equal(await inStreet({ 4: { transactions } }), ["0001 1-3 50000"]);
 });
 
-test("a street bills the excess with the period of its block", async () => {
+test("the excess is booked with its block", async () => {
   const counts = [];
   for (const period of [
     [0, 4],
@@ -202,7 +197,7 @@ test("a site bills the excess to the tenant, with the period in which the outage
       ],
       ...more,
     };
-    return excesses({ kind: "site", site: { keeper: { states: async () => ledger }, siteAccounts } }, period);
+    return excesses({ keeper: { states: async () => ledger }, siteAccounts }, period);
   };
   assert.equal(await inSite([2, 3]), ["0007 1-3 50000"]);
   assert.equal([await inSite([0, 2]), await inSite([3, 6])], [[], []]);

@@ -20,7 +20,11 @@ import { failsWith } from "../../../../support/base/failure.ts";
 
 const PROVISIONAL = { quality: "provisional" };
 const BUYER = { named: ["1"] };
-const ACCEPTED = { ...BUYER, accepted: ["provisional"] };
+const ACCEPTED = { ...BUYER, isAccepted: true };
+const doubtsOf = async (plan) =>
+  (await plan).preview.doubts.map(({ account, cause, fromMs, wh }) =>
+    [account, cause, new Date(fromMs).toISOString().slice(5, 10), wh].join(" "),
+  );
 const months = (...all) => all.flatMap((month) => shared(month, 10));
 const startsOf = (bills) =>
   bills.map((one) => new Date((one.bill ?? one).figures.fromMs).toISOString().slice(5, 10));
@@ -164,18 +168,21 @@ test("a member who is added late also gets bills for the periods that the others
     }
   }));
 
-test("doubtful values need the treasurer's acceptance of each doubt, which the bills then state", () =>
+test("doubtful values make the bills wait for a decision, which they then state", () =>
   withOakRoad(async ({ load, bill, planBills }) => {
     await load(shared(JANUARY, 10, { sold: 9, ...PROVISIONAL }));
-    const refusal = async (order) =>
-      (await failsWith(() => planBills(JANUARY, order), "COMMUNITY_DOUBTFUL")).detail;
-    const { why, fix } = await refusal({});
-    assert.match(why, /provisional from 2027-01-01 to 2027-01-31; the members bought 10/);
-    assert.match(fix, /add --accept provisional --accept imbalance,/);
-    const second = await refusal({ accepted: ["imbalance"] });
-    assert.match(second.fix, /add --accept provisional,/);
-    assert.is(second.doubts, "imbalance provisional");
-    const [{ operator }] = await bill(JANUARY, { accepted: ["provisional", "imbalance"] });
+    assert.equal(await doubtsOf(planBills(JANUARY)), [
+      "0001 provisional 01-01 10000",
+      "0001 imbalance 01-01 10000",
+      "0002 provisional 01-01 9000",
+      "0002 imbalance 01-01 9000",
+    ]);
+    assert.equal(await bill(JANUARY), []);
+    const [{ operator, doubts }] = await bill(JANUARY, { isAccepted: true });
+    assert.equal(
+      doubts.map(({ cause, cents }) => `${cause} ${cents}`),
+      ["provisional 0", "imbalance 0"],
+    );
     assert.equal(operator.doubts, ["provisional", "imbalance"]);
     assert.equal(await bill(JANUARY), []);
   }));
@@ -193,8 +200,7 @@ test("a bill that makes up for earlier ones states the files and the doubts of t
     await load(shared(FEBRUARY, 12), "february.csv");
     assert.equal(namesOf((await planBills(MARCH, BUYER)).bills[0].bill), ["quarter.csv", "february.csv"]);
     await load(shared(JANUARY, 11, PROVISIONAL), "january.csv");
-    const { detail } = await failsWith(() => planBills(MARCH, BUYER), "COMMUNITY_DOUBTFUL");
-    assert.match(detail.why, /provisional from 2027-01-01 to 2027-01-31$/);
+    assert.equal(await doubtsOf(planBills(MARCH, BUYER)), ["0001 provisional 01-01 11000"]);
     const [march] = await bill(MARCH, ACCEPTED);
     assert.equal([march.figures.totalCents, march.operator.doubts], [260, ["provisional"]]);
     assert.equal(namesOf(march), ["quarter.csv", "january.csv", "february.csv"]);
@@ -208,18 +214,23 @@ test("a cancellation needs no acceptance, and undoing it needs none for the valu
     await bill(JANUARY, cancelling(1));
     assert.is((await planBills(JANUARY, cancelling(2))).bills[0].bill.figures.totalCents, 200);
     await load([...shared(JANUARY, 20, PROVISIONAL), ...months(FEBRUARY)]);
-    const { detail } = await failsWith(() => planBills(JANUARY, cancelling(2)), "COMMUNITY_DOUBTFUL");
-    assert.is(detail.fix, "import a corrected file first");
+    assert.equal(await doubtsOf(planBills(JANUARY, cancelling(2))), ["0001 provisional 01-01 20000"]);
     assert.is((await planBills(FEBRUARY, BUYER)).bills[0].bill.figures.totalCents, 200);
   }));
 
-test("a correction needs a new acceptance, but a bill whose values have become doubtful can be cancelled", () =>
+test("a correction waits only for other values, and a bill whose values have become doubtful can be cancelled", () =>
   withOakRoad(async ({ load, bill, planBills, setSettings }) => {
     await load(shared(JANUARY, 10, PROVISIONAL));
     await bill(JANUARY, ACCEPTED);
     setSettings({ changes: [{ from: "2027-01-01", buyerPrice: "0.30" }] });
-    await failsWith(() => planBills(JANUARY, { ...BUYER, corrects: true }), "COMMUNITY_DOUBTFUL");
+    const [{ bill: corrected }] = (await planBills(JANUARY, { ...BUYER, corrects: true })).bills;
+    assert.equal([corrected.figures.totalCents, corrected.doubts.length], [300, 1]);
     await load(shared(JANUARY, 20, PROVISIONAL));
+    const waiting = await planBills(JANUARY, { ...BUYER, corrects: true });
+    assert.equal(
+      [waiting.bills[0].standing, await doubtsOf(waiting)],
+      ["outdated", ["0001 provisional 01-01 20000"]],
+    );
     const { bills } = await planBills(JANUARY, { ...BUYER, corrects: true, cancels: 1 });
     assert.is(bills[0].bill.figures.totalCents, 0);
   }));
@@ -273,7 +284,7 @@ test("a new price for an earlier time needs no new acceptance of its values, but
     assert.is((await planBills(FEBRUARY, BUYER)).bills[0].bill.figures.totalCents, 400);
     setSettings({});
     await load(shared(JANUARY, "10.0010", PROVISIONAL));
-    await failsWith(() => planBills(FEBRUARY, BUYER), "COMMUNITY_DOUBTFUL");
+    assert.equal(await doubtsOf(planBills(FEBRUARY, BUYER)), ["0001 provisional 01-01 10001"]);
   }));
 
 test.run();

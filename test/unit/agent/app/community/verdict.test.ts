@@ -63,10 +63,9 @@ for (const [name, expected, rows, settings = {}, members = THIRD.slice(0, 2)] of
       const previewed = faults.length > 0 ? "prevented" : doubts.length > 0 ? "doubtful" : "billable";
       const { verdict } = await (await world.open()).overview();
       const billed = await world.planBills(JANUARY).then(
-        () => "billable",
+        ({ preview }) => (preview.doubts.length > 0 ? "doubtful" : "billable"),
         ({ code }) =>
           ({
-            COMMUNITY_DOUBTFUL: "doubtful",
             COMMUNITY_INCOMPLETE: "prevented",
             COMMUNITY_NO_PRICE: "prevented",
           })[code],

@@ -17,7 +17,7 @@ const OF_ACCOUNTS = /^agent\/(app\/(accounts|community|operator)|input|web\/(acc
 /** The files and top-level declarations whose words need no `msg`. */
 const EXEMPT = {
   "have their own translations":
-    /Messages\.ts|(mail|report)Texts\.ts|\/texts\/|lateCredits.ts TEXTS| (OBSTACLES|FAULTS|MEANINGS)$/,
+    /Messages\.ts|(mail|report)Texts\.ts|\/texts\/| (OBSTACLES|FAULTS|MEANINGS)$/,
   "are looked for in files": /\/(cellWords|headings|purposeWords)\.ts|HEADINGS$/,
   "are written to files":
     /\/(bankEntries|billCsv|billStyle|billHtml|bookkeepingCsv|journalEntries|journalOf|postings|sepaXml|reportHtml)\.ts| (OFF_LEDGER_TEXT|REVERSAL_TEXT|BANK_CHARGES)$/,

@@ -65,11 +65,6 @@ test("the payee is that of the first new bill with an IBAN, compared with the la
   assert.is((await advice(others, { issued })).payee, null);
 });
 
-test("only the bills of a ledger are checked for meters that counted wrongly", async () => {
-  assert.is((await advice([])).counterWarnings, undefined);
-  assert.equal((await advice([], { kind: "street", street: { state: {} } })).counterWarnings, []);
-});
-
 test("a missing statement of the last 100 days is named, and so is an order of a later bill", async () => {
   const bank = { iban: null, currency: null };
   const stated = (last, cents) => ({ ...bank, first: last, last, openingCents: cents, closingCents: cents });
@@ -158,11 +153,11 @@ test("the summary has each bill's energy and open amount, and sets apart what th
     planned(named(4, 4_000, "Ada"), "outdated"),
     planned(named(6, 6_000, "Ada")),
   ];
-  const run = { bills, period: bills[1].part };
+  const run = { bills, period: bills[1].part, doubts: [] };
   const charged = ledgerFigures(run).map(({ lines, totalCents }) => `${lines.length} line: ${totalCents}`);
   assert.equal(charged, ["1 line: 500", "1 line: 7"]);
   const { bills: rows, ...summary } = summariseBills(run, 3);
-  assert.equal(summary, { unnamed: ["0002"], otherCents: 14_020, otherPeriods: [1, 6] });
+  assert.equal(summary, { doubts: [], unnamed: ["0002"], otherCents: 14_020, otherPeriods: [1, 6] });
   assert.equal([rows[1].wh, rows[1].totalCents, rows[1].openCents], [34, 520, 420]);
   assert.is(rows.map(({ standing }) => standing).join(" "), "new new new issued waiting new");
   const actual = asDrafts({ bills, preview: { bills: rows } }).map(({ bill }) => bill.number);

@@ -14,6 +14,7 @@ import {
   lateEnergy,
   move,
   posting,
+  prunedLedger,
   seriesOf,
   siteOf,
   sum,
@@ -33,7 +34,7 @@ const SHORT_DAY = at(86, 23);
 
 function plan(siteAccounts, period, { bills = [], settings = SETTINGS, tenants = {}, ...request } = {}) {
   return withTemporaryDirectory((dataDirectory) => {
-    const states = async () => ({ base: { policies: [] }, head: { policies: [] } });
+    const states = async () => prunedLedger(siteAccounts);
     const keeper = { place: { dataDirectory }, states, splitAt: async (site) => site };
     const order = { accounts: ["0001"], period, corrects: false, nowMs: 0, ...request };
     return planBills({ keeper, siteAccounts, settings, tenants }, seriesOf(bills), order);

@@ -35,6 +35,8 @@ async function run(issued, period, { accounts = ["0001"], corrects = false, ...o
   const source = {
     ...SOURCE,
     lastNumber: issued.length,
+    decisions: [],
+    findDoubts: async () => new Map(),
     issued: seriesOf(issued, lost),
     draft: async (parts) => ({
       months: parts.map(({ from }) => monthOf(from)),

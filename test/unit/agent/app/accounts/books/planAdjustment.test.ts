@@ -2,11 +2,10 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { taxedAdjustments } from "../../../../../../agent/app/accounts/books/adjustmentTax.ts";
-import { planLateCredit } from "../../../../../../agent/app/accounts/books/lateCredits.ts";
 import { planAdjustment } from "../../../../../../agent/app/accounts/books/planAdjustment.ts";
 import { readAdjustments } from "../../../../../../agent/config/stored/adjustmentsFile.ts";
 import { adjustmentOf, withAccounting } from "../../../../../support/accounts/inventedAccounting.ts";
-import { line, monthlyBill, settingsOf } from "../../../../../support/accounts/inventedBooks.ts";
+import { monthlyBill, settingsOf } from "../../../../../support/accounts/inventedBooks.ts";
 import { failsWith } from "../../../../../support/base/failure.ts";
 
 const REQUEST = { account: "0001", amount: -4_200_000n, text: "Wrong price", isSale: false };
@@ -134,13 +133,5 @@ test("a stored adjustment keeps its rate, unless a dated change covers its day",
     [10, 22, 0],
   );
 });
-
-test("no credit for late energy is planned for a bill without an excess, or for an unknown bill", () =>
-  withAccounting({ bills: [monthlyBill(1, [line("late", 1_000, 30)])] }, async (accounting) => {
-    for (const number of [1, 2]) {
-      const { detail } = await failsWith(() => planLateCredit(accounting, "0001", number), "ENTRY_INVALID");
-      assert.match(detail.why, `no bill ${number} with an excess`);
-    }
-  }));
 
 test.run();

@@ -278,7 +278,7 @@ function billed(planned, { onLedger = null, asked = [], ...more } = {}) {
       { standing: "issued", bill: monthlyBill(1, 0) },
       ...planned.map((bill) => ({ standing: "new", bill })),
     ];
-    return { bills, onLedger, commit: async () => [] };
+    return { bills, onLedger, preview: { doubts: [] }, commit: async () => [] };
   };
   return { bills: [monthlyBill(1, 0), monthlyBill(2, 700)], planBills, ...more };
 }
@@ -288,9 +288,7 @@ test("a bill is cancelled by a correction of its period, with a warning about ea
   const orders = [order(1, 5), order(2, 700), order(3, 9, { isCancelled: true }), order(4, 8)];
   const { preview, movesMoney } = await undo(billed([CANCELLATION], { asked, orders }), "bill-2");
   const period = { from: intervalOf("2027-02-01"), to: intervalOf("2027-03-01") };
-  assert.equal(asked, [
-    { named: ["0001"], period, corrects: true, cancels: 2, mayOmitIssuer: true, mayBeUnregistered: true },
-  ]);
+  assert.equal(asked, [{ named: ["0001"], period, corrects: true, cancels: 2, mayOmitIssuer: true }]);
   const expected = [
     "the time of bill 2 of account 0001 is no longer charged",
     "bill 5 replaces bill 2, with a total of 0.00 and an amount due of -0.30",

@@ -1,11 +1,9 @@
-/** A run of bills on a street's ledger: which periods it bills, what the bills say, and what it warns of. */
+/** A run of bills on a street's ledger: which periods it bills, what the bills say, and what it notes. */
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import {
-  assertBillable,
-  sharingWarnings,
-} from "../../../../../../agent/app/accounts/street/billedSharing.ts";
+import { planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
+import { assertBillable } from "../../../../../../agent/app/accounts/street/billedSharing.ts";
 import { assertSettled, unreadIn } from "../../../../../../agent/app/accounts/street/planStreetBills.ts";
 import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
 import { DAY_MS } from "../../../../../../agent/core/units.ts";
@@ -198,31 +196,23 @@ testInDirectory("only a period that the ledger has settled is billed", async (di
   assert.match(detail.why, "from 2027-01-01 to 2027-01-04");
 });
 
-testInDirectory(
-  "a registered time is never billed, and an unregistered one only on request",
-  async (directory) => {
-    await failsWith(
-      () => planned(directory, { blocks: [{}], sharing: { 1: "registered" } }, days(1, 2)),
-      "BILL_REGISTERED",
-    );
-    const plan = { blocks, sharing: { 1: "unregistered" } };
-    await failsWith(() => planned(directory, plan, days(1, 2)), "BILL_UNREGISTERED");
-    const run = await planned(directory, plan, days(1, 2), { mayBeUnregistered: true });
-    assert.equal([run.first.isUnregistered, run.preview.sharingWarnings], [true, ["unregistered"]]);
-    await run.commit();
-    const again = await planned(directory, plan, days(1, 2));
-    assert.equal([again.rows, again.preview.sharingWarnings], [["issued 0001 1 30"], []]);
-  },
-);
+testInDirectory("neither a registered nor an unregistered time is billed", async (directory) => {
+  await failsWith(
+    () => planned(directory, { blocks: [{}], sharing: { 1: "registered" } }, days(1, 2)),
+    "BILL_REGISTERED",
+  );
+  const plan = { blocks, sharing: { 1: "unregistered" } };
+  await failsWith(() => planned(directory, plan, days(1, 2)), "BILL_UNREGISTERED");
+});
 
-testInDirectory("a refusal names the time of the answer, and a warning is given once", async (directory) => {
+testInDirectory("a refusal names the time of the answer", async (directory) => {
   const street = await inventedStreet(directory);
   const answers = [
     { ...days(1, 3), sharing: null },
     { ...days(3, 5), sharing: "unregistered" },
     { ...days(5, 7), sharing: "registered" },
   ];
-  for (const period of [days(1, 3), days(7, 9)]) assertBillable(street, answers, period, false);
+  for (const period of [days(1, 3), days(7, 9)]) assertBillable(street, answers, period);
   const why = async (period, code) =>
     (await failsWith(() => assertBillable(street, answers, period, false), code)).detail.why;
   assert.match(await why(days(1, 5), "BILL_UNREGISTERED"), /not registered from 2027-01-03$/);
@@ -230,8 +220,6 @@ testInDirectory("a refusal names the time of the answer, and a warning is given 
     await why(days(1, 8), "BILL_REGISTERED"),
     /registered community from 2027-01-05 to 2027-01-07$/,
   );
-  const bill = { standing: "new", part: days(1, 2), bill: {} };
-  assert.equal(sharingWarnings(answers, [bill, bill]), ["unanswered"]);
 });
 
 testInDirectory(
@@ -239,10 +227,11 @@ testInDirectory(
   async (directory) => {
     const plan = { blocks, sharing: { 1: "joint", 2: "registered", 3: "joint" } };
     const before = await planned(directory, plan, days(1, 2));
-    assert.equal(before.preview.sharingWarnings, []);
+    assert.equal(before.preview.warnings, []);
     await before.commit();
     const { first, preview } = await planned(directory, plan, days(3, 4));
-    assert.equal([first.figures.dueCents, preview.sharingWarnings], [60, ["followsCommunity"]]);
+    assert.is(first.figures.dueCents, 60);
+    assert.match(preview.warnings.join(), "leave out the time");
   },
 );
 
@@ -256,7 +245,7 @@ testInDirectory("a time that the gateway's community has billed is not billed ag
 
 testInDirectory("a time without an answer is no time as a community", async (directory) => {
   const { preview } = await planned(directory, { blocks, sharing: { 1: null, 2: "joint" } }, days(2, 3));
-  assert.equal(preview.sharingWarnings, []);
+  assert.equal(preview.warnings, []);
 });
 
 test("a home is unread if a gap in its readings touches the period", () => {
@@ -271,15 +260,13 @@ test("a home is unread if a gap in its readings touches the period", () => {
 const LATE_READING = [lateReading(days(1, 2), correction(OAK, 1_000n))];
 
 testInDirectory(
-  "late energy without its blocks keeps the ledger's price, with a warning",
+  "late energy without its blocks keeps the ledger's price once the treasurer has decided so",
   async (directory) => {
     const final = { unchecked: [{ member: OAK, from: day(1), to: day(1) }] };
-    const { first, preview } = await planned(
-      directory,
-      { blocks: [{}, { late: LATE_READING, final }] },
-      days(1, 3),
-    );
-    assert.match(preview.warnings.join(), /lacks the blocks from 2027-01-01/);
+    const plan = { blocks: [{}, { late: LATE_READING, final }] };
+    const order = { period: days(1, 3), corrects: false };
+    await (await planDecision(await accountingOf(directory, plan), { order, amount: "keep" })).commit();
+    const { first } = await planned(directory, plan, days(1, 3));
     assert.equal([first.figures.totalCents, first.finalSettlement.isIncomplete], [30, true]);
   },
 );

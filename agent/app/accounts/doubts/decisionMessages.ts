@@ -1,0 +1,36 @@
+/** The sentences with which a bill states the decisions about its doubts. */
+
+import type { Bill } from "../../../api/printed/bills.ts";
+import type { BillMessages } from "../bills/billMessages.ts";
+import { CAUSE_TEXTS } from "./causeMessages.ts";
+
+const TEXTS = {
+  en: {
+    keep: () => "The issuer has decided to change nothing.",
+    credit: (amount: string) => `The issuer has decided to credit ${amount}.`,
+    charge: (amount: string) => `The issuer has decided to charge ${amount}.`,
+    small: () => "The amount in question is small, so it is settled in your favour.",
+  },
+  de: {
+    keep: () => "Der Aussteller hat entschieden, nichts zu ändern.",
+    credit: (amount: string) => `Der Aussteller hat entschieden, ${amount} gutzuschreiben.`,
+    charge: (amount: string) => `Der Aussteller hat entschieden, ${amount} zu berechnen.`,
+    small: () => "Der fragliche Betrag ist gering und wird daher zu Ihren Gunsten abgerechnet.",
+  },
+} as const;
+
+/** Says for each doubt of a bill when it arose, why, and what was decided. */
+export function decisionRemarks(w: BillMessages, { doubts = [], style, cancels }: Bill): readonly string[] {
+  return (cancels === undefined ? doubts : []).map((doubt) => {
+    const { cause, wh, cents, decidedBy } = doubt;
+    const kind = decidedBy === "threshold" ? "small" : cents === 0 ? "keep" : cents < 0 ? "credit" : "charge";
+    const extent = wh === null ? w.span(doubt) : `${w.span(doubt)}, ${w.kwh(wh)}`;
+    return `${extent}: ${CAUSE_TEXTS[style.language][cause][0]} ${TEXTS[style.language][kind](w.money(Math.abs(cents)))}`;
+  });
+}
+
+/** Wiring losses do not explain a metering difference that was large enough for a doubt. */
+export function largeDifferenceNote({ doubts = [], style }: Bill): string | undefined {
+  const doubt = doubts.find(({ cause }) => cause === "metering-difference");
+  return doubt && CAUSE_TEXTS[style.language][doubt.cause][0];
+}

@@ -1,0 +1,98 @@
+/**
+ * Decides which doubts are settled and which make a bill wait.
+ *
+ * @source docs/reference/doubts.md, "Decisions"
+ */
+
+import type { DecidedDoubt, Doubt } from "../../../api/printed/doubts.ts";
+import type { Decision } from "../../../config/stored/decisionsFile.ts";
+import { hashOf } from "../../../core/hash.ts";
+import { least } from "../../../core/integers.ts";
+import { microCoinsOf } from "../../../core/market/coins.ts";
+import { centsOf } from "../bills/figures.ts";
+import type { Part } from "../bills/runParts.ts";
+import type { Finding, Findings, Span } from "./findings.ts";
+
+export type JudgedDoubts = {
+  /** No bill of these accounts may be issued. */
+  readonly open: readonly Doubt[];
+  readonly decided: ReadonlyMap<Part, readonly DecidedDoubt[]>;
+};
+
+export const NO_DOUBTS: JudgedDoubts = { open: [], decided: new Map() };
+
+/** About one euro, rounded down from the exchange rates of 2025. Any other currency has the threshold 1. */
+// biome-ignore format: one line
+const THRESHOLDS: Readonly<Record<string, string>> = { CZK: "24", DKK: "7", HUF: "380", ISK: "140", JPY: "150", NOK: "11", PLN: "4", RON: "5", RSD: "110", SEK: "10" };
+
+/** A community's run can have a thousand doubts, whose ids must differ. */
+const ID_CHARACTERS = 10;
+
+export function judgeDoubts(
+  findings: Findings,
+  decisions: readonly Decision[],
+  intervalMs: number,
+): JudgedDoubts {
+  const inForce = decisions.filter(({ isUndone }) => !isUndone);
+  const amounts = new Map(inForce.flatMap(({ doubts }) => doubts.map(({ id, cents }) => [id, cents])));
+  const rules = new Map(
+    inForce.flatMap(({ doubts, always }) => (always ? doubts.map((one) => [ruleKey(one), always]) : [])),
+  );
+
+  const open: Doubt[] = [];
+  const decided = new Map<Part, readonly DecidedDoubt[]>();
+  for (const [part, own] of findings)
+    for (const finding of own.filter(({ stake }) => stake !== 0n)) {
+      const doubt = doubtOf(part, finding, intervalMs);
+      const { id, account: _, ...stated } = doubt;
+      const outcome =
+        byTreasurer(amounts.get(id)) ?? byRule(doubt, rules.get(ruleKey(doubt))) ?? bySize(part, finding);
+      if (outcome === null) open.push(doubt);
+      else decided.set(part, [...(decided.get(part) ?? []), { ...stated, ...outcome }]);
+    }
+
+  open.sort((one, other) => one.account.localeCompare(other.account) || one.fromMs - other.fromMs);
+  return { open, decided };
+}
+
+type Outcome = Pick<DecidedDoubt, "cents" | "decidedBy"> | null;
+
+function byTreasurer(cents: number | undefined): Outcome {
+  return cents === undefined ? null : { cents, decidedBy: "treasurer" };
+}
+
+function byRule({ proposedCents }: Doubt, rule: Decision["always"]): Outcome {
+  const cents = rule === "keep" ? 0 : proposedCents;
+  return rule === undefined || cents === null ? null : { cents, decidedBy: "rule" };
+}
+
+/** A small amount is credited if it favours the household, and is otherwise not charged. */
+function bySize({ settings }: Part, { stake }: Finding): Outcome {
+  const threshold = microCoinsOf(THRESHOLDS[settings.currency ?? ""] ?? "1");
+  if (stake === null || stake >= threshold || stake <= -threshold) return null;
+  return { cents: centsOf(least(stake, 0n), settings), decidedBy: "threshold" };
+}
+
+function ruleKey({ account, cause }: Readonly<Record<"account" | "cause", string>>): string {
+  return `${account} ${cause}`;
+}
+
+/** The id depends on all that the treasurer was shown, so a decision never applies to other figures. */
+function doubtOf({ account, settings }: Part, finding: Finding, intervalMs: number): Doubt {
+  const { cause, isSale, wh, proposed, factor, times } = finding;
+  const inMs = ({ from, to }: Span) => ({ fromMs: from * intervalMs, toMs: to * intervalMs });
+  const shown = {
+    account,
+    cause,
+    ...(isSale && { isSale }),
+    ...inMs(finding),
+    wh: wh === null ? null : Math.abs(Number(wh)),
+    proposedCents: proposed === null ? null : centsOf(proposed, settings),
+  };
+  return {
+    id: hashOf(Buffer.from(JSON.stringify(Object.values(shown)))).slice(0, ID_CHARACTERS),
+    ...shown,
+    ...(factor !== undefined && { factor }),
+    ...(times && { times: times.map(inMs) }),
+  };
+}

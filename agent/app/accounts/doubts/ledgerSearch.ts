@@ -1,0 +1,193 @@
+/** What the search for doubts in the ledger of a street or a site works with. */
+
+import type { DoubtCause } from "../../../api/printed/doubts.ts";
+import type { FinalBlock } from "../../../core/ledger/reports/difference.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { sortedByStart, stepAt } from "../../../core/market/policy.ts";
+import { policiesOver } from "../../../core/market/runOn.ts";
+import { costOf, worthOf } from "../../../core/market/settle.ts";
+import { HOUSE } from "../../../core/market/siteAccount.ts";
+import type { MemberId } from "../../../core/membership/address.ts";
+import type { Policy, PriceStep } from "../../../core/membership/policy.ts";
+import { DAY_MS, intervalIndex, pricePerKwh } from "../../../core/units.ts";
+import { heightReaching, readBlocks } from "../../ledger/reader/blocks.ts";
+import { finalBlock } from "../../ledger/reader/finalBlock.ts";
+import { policiesHeld } from "../../ledger/reader/policies.ts";
+import type { LedgerStates } from "../../ledger/reader/states.ts";
+import { RECENT_MS } from "../bills/issuedSeries.ts";
+import type { BillSource, Drafts, RunBill } from "../bills/planRun.ts";
+import { type Part, without } from "../bills/runParts.ts";
+import { type Findings, isWithin, merged, overlapsOf, type Span } from "./findings.ts";
+
+/** A household or a metering point, with all keys that it has had. */
+export type Owner = {
+  readonly keys: ReadonlySet<MemberId>;
+  /** Returns the times within a span for which an account pays. */
+  staysIn(span: Span): readonly (Span & { readonly account: string })[];
+};
+
+export type LedgerSearch = {
+  readonly ledger: LedgerStates;
+  readonly source: SearchedSource;
+  readonly owners: readonly Owner[];
+  /** The time that each new bill answers for. */
+  readonly scopes: readonly (Span & { readonly part: Part })[];
+  /** The time of all scopes, as far as this gateway has its blocks. */
+  readonly held: readonly Span[];
+  readonly policies: readonly Policy[];
+  readonly findings: Findings;
+};
+
+export type SearchedRun = { readonly parts: readonly Part[]; readonly bills: readonly RunBill[] };
+
+export type SearchedSource = Pick<
+  BillSource<Drafts>,
+  "issued" | "since" | "genesis" | "adjustments" | "time" | "excludedBefore"
+>;
+
+export type Prices = PriceStep & { readonly policy: Policy };
+
+/** A mean price over a longer time comes from this many intervals. It is prime, so they lie at all times of day. */
+const PRICE_SAMPLES = 97;
+
+/** Prepares the search for the parts of a run that have no bill yet. Returns null if there are none. */
+export async function ledgerSearch(
+  { ledger, owners }: Pick<LedgerSearch, "ledger" | "owners">,
+  source: SearchedSource,
+  { parts, bills }: SearchedRun,
+): Promise<LedgerSearch | null> {
+  const unbilled = parts.filter(({ kept, account }) => kept === null && account !== HOUSE);
+  if (unbilled.length === 0) return null;
+
+  // A bill opens with the ledger's balance, so it also answers for the time before it that no bill covers.
+  const billed = new Set(bills.map(({ part }) => part));
+  const scopes = unbilled.map((part) => {
+    const before = [
+      ...source.issued.current(part.account),
+      ...parts.filter((one) => one.account === part.account),
+      ...(source.excludedBefore?.(part.from) ?? []),
+    ].filter(({ to }) => to <= part.from);
+    const earlier = { from: Math.max(source.since, ...before.map(({ to }) => to)), to: part.from };
+    const stays = billed.has(part) ? owners.flatMap((owner) => owner.staysIn(earlier)) : [];
+    const starts = stays.flatMap(({ account, from }) => (account === part.account ? from : []));
+    return { part, from: Math.min(part.from, ...starts), to: part.to };
+  });
+
+  const held = overlapsOf(merged(scopes), [{ from: ledger.base.nextInterval, to: ledger.head.nextInterval }]);
+  const policies = await policiesHeld(ledger, (_, next) => (held[0]?.from ?? 0) < next.from);
+  return { ledger, source, owners, scopes, held, policies, findings: new Map() };
+}
+
+/** Returns the part whose bill includes what the ledger booked for an owner in an interval. */
+export function partAt(search: LedgerSearch, owner: Owner | undefined, interval: number): Part | undefined {
+  return partOf(search, owner?.staysIn({ from: interval, to: interval + 1 })[0]?.account, interval);
+}
+
+export function partOf(
+  { scopes }: LedgerSearch,
+  account: string | undefined,
+  interval: number,
+): Part | undefined {
+  return scopes.find((scope) => scope.part.account === account && isWithin(scope, interval))?.part;
+}
+
+export function ownerOf({ owners }: LedgerSearch, member: MemberId): Owner | undefined {
+  return owners.find(({ keys }) => keys.has(member));
+}
+
+/**
+ * Divides the time of a cause among the new bills. A time that was billed before the cause became known goes to the
+ * account's next bill, unless a bill has stated it since.
+ */
+export async function unstatedTimes(
+  { source, scopes }: LedgerSearch,
+  owner: Owner,
+  cause: DoubtCause,
+  span: Span,
+): Promise<readonly (Span & { readonly part: Part })[]> {
+  const { issued, genesis } = source;
+  const found = [];
+  for (const { account, ...stay } of owner.staysIn(span)) {
+    const own = scopes.filter(({ part }) => part.account === account);
+    const [next] = own;
+    if (next === undefined) continue;
+
+    const recent = issued
+      .current(account)
+      .filter(({ to }) => to > stay.from && (next.to - to) * genesis.intervalMs < RECENT_MS);
+    const stated = (await Promise.all(recent.map(issued.load)))
+      .flatMap((bill) => bill?.doubts ?? [])
+      .flatMap((doubt) => (doubt.cause === cause && doubt.times) || [])
+      .map(({ fromMs, toMs }) =>
+        asPeriod({ from: fromMs / genesis.intervalMs, to: toMs / genesis.intervalMs }),
+      );
+    const open = without(asPeriod(stay), stated);
+
+    for (const scope of own) {
+      const times = scope === next ? [...recent.filter(({ to }) => to <= next.from), scope] : [scope];
+      found.push(...overlapsOf(open, times).map((time) => ({ ...time, part: scope.part })));
+    }
+  }
+  return found;
+}
+
+/** Yields the blocks that settle a span, with the differences of the final settlement. */
+export async function* blocksIn(
+  { ledger }: LedgerSearch,
+  { from, to }: Span,
+): AsyncGenerator<FinalBlock, void> {
+  const { source, head, base } = ledger;
+  const first = await heightReaching(source, { height: head.height, base: base.height }, from);
+  for await (const { block } of readBlocks(source, first, head.height)) {
+    yield await finalBlock(ledger, block);
+    if (block.header.to + 1 >= to) return;
+  }
+}
+
+/** Returns the policy that applies in an interval, if there is one. */
+export function policyIn({ policies, ledger }: LedgerSearch, interval: number): Policy | undefined {
+  const at = intervalIndex(interval);
+  const deployed = policies.map((policy) => ({ policy }));
+  return policiesOver(deployed, at, at, ledger.context.genesis.intervalMs, ledger.head.series).at(-1);
+}
+
+/** Returns the prices of an interval. One without prices gets the next ones that were set, at the same time of the week. */
+export function pricesIn(search: LedgerSearch, interval: number): Prices | null {
+  const week = Math.ceil((7 * DAY_MS) / search.ledger.context.genesis.intervalMs);
+  const next = sortedByStart(search.policies.map((policy) => ({ policy }))).find(
+    ({ from }) => from > interval,
+  );
+  const later = next ? [interval + Math.ceil((next.from - interval) / week) * week, next.from] : [];
+
+  for (const at of [interval, ...later]) {
+    const policy = policyIn(search, at);
+    if (policy) return { ...stepAt(policy, intervalIndex(at)), policy };
+  }
+  return null;
+}
+
+/** Returns what energy costs at the supplier's mean price in a span, or null without prices. A sale is negative. */
+export function supplierCharge(
+  search: LedgerSearch,
+  { from, to }: Span,
+  wh: bigint,
+  isSale: boolean,
+): bigint | null {
+  const count = Math.min(to - from, PRICE_SAMPLES);
+  let sum = 0n;
+  for (let sample = 0; sample < count; sample += 1) {
+    const prices = pricesIn(search, from + Math.floor((sample * (to - from)) / count));
+    if (prices === null) return null;
+    sum += isSale ? prices.supplierBuys : prices.supplierSells;
+  }
+  return chargeFor(wh, sum / BigInt(count), isSale);
+}
+
+/** Returns what an account owes for energy at a price. */
+export function chargeFor(wh: bigint, price: bigint, isSale: boolean): bigint {
+  return isSale ? -worthOf(wh, pricePerKwh(price)) : costOf(wh, pricePerKwh(price));
+}
+
+export function asPeriod({ from, to }: Span): Period {
+  return { from: intervalIndex(from), to: intervalIndex(to) };
+}

@@ -1,0 +1,169 @@
+/**
+ * Finds the energy of meters whose gateways have reported that their counters disagreed with their power.
+ *
+ * @source docs/reference/doubts.md, "Causes"
+ */
+
+import { mismatchReportsFile } from "../../../config/stored/mismatchReportsFile.ts";
+import type { Block } from "../../../core/ledger/blocks/block.ts";
+import { changeOf, statementLines } from "../../../core/ledger/reports/statementLine.ts";
+import { oldestOpen } from "../../../core/metering/coverage.ts";
+import { type MismatchPeriod, PPM, periodKey } from "../../../core/metering/mismatchPeriods.ts";
+import { firstOfDate } from "../../../input/calendar.ts";
+import { type Part, without } from "../bills/runParts.ts";
+import { addFinding, type Finding, isWithin, type Span, UNKNOWN_SIZE } from "./findings.ts";
+import {
+  asPeriod,
+  blocksIn,
+  type LedgerSearch,
+  type Owner,
+  ownerOf,
+  supplierCharge,
+  unstatedTimes,
+} from "./ledgerSearch.ts";
+
+/** What a meter counted in each direction, and what its owner was billed. The index is 1 for export. */
+type Counted = {
+  readonly wh: [bigint, bigint];
+  readonly billedWh: [bigint, bigint];
+  readonly charged: [bigint, bigint];
+  /** How many intervals of the time have a reading. */
+  intervals: number;
+  hasGridMeter: boolean;
+};
+
+/** @param pointNamed returns the owner of a site's metering point */
+export async function findMiscountedEnergy(
+  search: LedgerSearch,
+  dataDirectory: string,
+  pointNamed: (name: string) => Owner | undefined,
+): Promise<void> {
+  const kept = mismatchReportsFile(dataDirectory).read();
+  if (kept === null)
+    for (const { part } of search.scopes)
+      addFinding(search.findings, part, {
+        from: part.from,
+        to: part.to,
+        cause: "unreadable-reports",
+        ...UNKNOWN_SIZE,
+      });
+
+  // After a change of keys, the report under the new key comes last and replaces the former one.
+  const reported = new Map<Owner, Map<string, MismatchPeriod>>();
+  for (const { member, periods } of [...(kept?.former ?? []), ...(kept?.reports ?? [])])
+    for (const period of periods) {
+      const owner = period.point === null ? ownerOf(search, member) : pointNamed(period.point);
+      if (owner) reported.set(owner, (reported.get(owner) ?? new Map()).set(periodKey(period), period));
+    }
+
+  const end = search.ledger.head.nextInterval;
+  for (const [owner, periods] of reported)
+    for (const period of [...periods.values()].filter(({ from }) => from < end)) {
+      const span = { from: period.from, to: Math.min(period.to ?? end, end) };
+      for (const { part, ...unstated } of await unstatedTimes(search, owner, causeOf(period), span))
+        for (const time of without(asPeriod(unstated), adjustedTimes(search, part)))
+          for (const finding of await findingsOf(search, owner, period, time))
+            addFinding(search.findings, part, finding);
+    }
+}
+
+function causeOf({ cause, factorPpm }: MismatchPeriod): Finding["cause"] {
+  return cause === "scale" && factorPpm === 0 ? "uncounted" : cause;
+}
+
+/** An adjustment for some days has already corrected them, as earlier releases advised. */
+function adjustedTimes({ source: { adjustments, time, genesis } }: LedgerSearch, { account }: Part) {
+  const intervalOf = (day: string) => firstOfDate(time, day, genesis.intervalMs);
+  return adjustments.flatMap(({ days, ...one }) =>
+    days && one.account === account ? { from: intervalOf(days.from), to: intervalOf(days.to) } : [],
+  );
+}
+
+async function findingsOf(
+  search: LedgerSearch,
+  owner: Owner,
+  period: MismatchPeriod,
+  time: Span,
+): Promise<readonly Finding[]> {
+  const cause = causeOf(period);
+  const factor = cause === "scale" ? period.factorPpm / PPM : undefined;
+  const known = { ...time, cause, factor, times: [time] };
+
+  const counted = await countedIn(search, owner, period, time);
+
+  // A grid meter alone determines what its home buys and sells.
+  if (counted.hasGridMeter && period.role !== "grid") return [];
+  if (cause === "uncounted" || counted.wh.every((wh) => wh === 0n)) return [{ ...known, ...UNKNOWN_SIZE }];
+
+  return ([0, 1] as const).flatMap((side) => {
+    const own = counted.wh[side];
+    const real =
+      cause === "scale" ? (own * BigInt(PPM)) / BigInt(period.factorPpm) : counted.wh[side ? 0 : 1];
+    const wh = real - own;
+    const isSale = side === 1;
+    const stake =
+      counted.billedWh[side] > 0n
+        ? (wh * counted.charged[side]) / counted.billedWh[side]
+        : supplierCharge(search, time, wh, isSale);
+    return wh === 0n ? [] : { ...known, isSale, wh, stake, proposed: cause === "direction" ? 0n : stake };
+  });
+}
+
+/** A reading can be settled up to 35 days after its time, so this reads on until the time has all of its readings. */
+async function countedIn(
+  search: LedgerSearch,
+  owner: Owner,
+  period: MismatchPeriod,
+  time: Span,
+): Promise<Counted> {
+  const { base, context } = search.ledger;
+  const counted: Counted = {
+    wh: [0n, 0n],
+    billedWh: [0n, 0n],
+    charged: [0n, 0n],
+    intervals: 0,
+    hasGridMeter: false,
+  };
+  if (time.from < base.nextInterval) return counted;
+
+  for await (const block of blocksIn(search, { from: time.from, to: Number.POSITIVE_INFINITY })) {
+    addBlock(counted, block, owner, period, time);
+    const isClosed = oldestOpen(block.header.to, context.genesis.intervalMs) > time.to;
+    if (isClosed || counted.intervals >= time.to - time.from) break;
+  }
+  return counted;
+}
+
+/** A catch-up reading that reaches beyond the time counts in proportion. */
+function addBlock(
+  counted: Counted,
+  block: Block,
+  { keys }: Owner,
+  { meter, role }: MismatchPeriod,
+  time: Span,
+): void {
+  const signed = [
+    ...block.body.late.map((late) => late.signed),
+    ...block.body.intervals.flatMap(({ readings }) => readings),
+  ];
+  for (const { member, interval, content } of signed.map(({ reading }) => reading)) {
+    if (!keys.has(member) || content.kind === "missing") continue;
+    const from = content.kind === "spanning" ? content.from : interval;
+    const within = Math.min(interval + 1, time.to) - Math.max(from, time.from);
+    if (within <= 0) continue;
+
+    counted.intervals += within;
+    counted.hasGridMeter ||= content.meters.some(({ start }) => start.length > 1);
+    const { start = [], end = [] } = content.meters.find((one) => one.meter === meter) ?? {};
+    for (const [at, register] of end.entries())
+      counted.wh[role === "generation" || at > 0 ? 1 : 0] +=
+        ((register - (start[at] ?? register)) * BigInt(within)) / BigInt(interval + 1 - from);
+  }
+
+  for (const line of statementLines(block, keys).filter(({ interval }) => isWithin(time, interval))) {
+    if (line.received > 0n === line.given > 0n) continue;
+    const side = line.given > 0n ? 1 : 0;
+    counted.billedWh[side] += line.received + line.given;
+    counted.charged[side] -= changeOf(line);
+  }
+}

@@ -1,0 +1,143 @@
+/**
+ * Finds the doubts about a site's new bills. It reads the daily summaries, and blocks only for the time of a doubt.
+ *
+ * @source docs/reference/doubts.md, "Causes"
+ */
+
+import { totalOf } from "../../../base/totalOf.ts";
+import { greatest } from "../../../core/integers.ts";
+import { HOUSE } from "../../../core/market/siteAccount.ts";
+import type { MemberId } from "../../../core/membership/address.ts";
+import { MAIN_METERING_POINT, meteringPointIdOf } from "../../../core/membership/meteringPoints.ts";
+import { oldestOpen } from "../../../core/metering/coverage.ts";
+import { isLargeDifference } from "../../../core/site/largeDifference.ts";
+import { holderAt } from "../../../core/site/tenancy.ts";
+import { siteLateExcess } from "../lateExcess.ts";
+import { type LateShare, lateShares } from "../site/balances.ts";
+import type { DailySummary } from "../site/dailySummary.ts";
+import type { OpenAccounts } from "../site/openAccounts.ts";
+import { ALL_TIME, daysIn, eventsOf, type SiteAccounts, staysIn, summariesIn } from "../site/siteAccounts.ts";
+import { type Run, sumOf, type Tally } from "../site/tally.ts";
+import { findMissingMarketPrices, findMissingPrices } from "./doubtfulPrices.ts";
+import { addFinding, type Findings, merged } from "./findings.ts";
+import {
+  asPeriod,
+  type LedgerSearch,
+  ledgerSearch,
+  type Owner,
+  ownerOf,
+  partOf,
+  type SearchedRun,
+  type SearchedSource,
+  supplierCharge,
+} from "./ledgerSearch.ts";
+import { findLimitedEnergy } from "./limitedEnergy.ts";
+import { findMiscountedEnergy } from "./miscountedEnergy.ts";
+import { findUnsettledGaps } from "./unsettledGaps.ts";
+
+export async function siteFindings(
+  { keeper, siteAccounts }: Pick<OpenAccounts, "keeper" | "siteAccounts">,
+  source: SearchedSource,
+  run: SearchedRun,
+): Promise<Findings> {
+  const owners = [...siteAccounts.points.keys()].map(
+    (point): Owner => ({
+      keys: new Set([point]),
+      staysIn: (span) => staysIn(siteAccounts, asPeriod(span)).filter((stay) => stay.point === point),
+    }),
+  );
+  const search = await ledgerSearch({ ledger: await keeper.states(), owners }, source, run);
+  if (search === null) return new Map();
+
+  for (const limited of eventsOf(siteAccounts, "limited")) findLimitedEnergy(search, limited);
+  for (const span of merged(search.scopes))
+    for (const day of daysIn(siteAccounts, asPeriod(span))) findMeteringDifference(search, siteAccounts, day);
+  await findGaps(search, siteAccounts);
+  await findLatePrices(search, { keeper, siteAccounts });
+
+  const named = new Map([...siteAccounts.points].map(([id, { name }]) => [name, ownerOf(search, id)]));
+  await findMiscountedEnergy(search, keeper.place.dataDirectory, (name) => named.get(name));
+  await findMissingPrices(search);
+  await findMissingMarketPrices(search);
+  return search.findings;
+}
+
+/** The house bears the difference while a meter is silent, so only the shares of the other points count. */
+function findMeteringDifference(search: LedgerSearch, { tenancies }: SiteAccounts, day: DailySummary): void {
+  const { from, to } = day;
+  const tallies = (Object.entries(day.tallies()) as [MemberId, Tally][]).filter(
+    ([point]) => point !== MAIN_METERING_POINT,
+  );
+  const shared = totalOf(tallies, ([, { sums }]) => sums.gap?.wh ?? 0n);
+  const consumed = totalOf(tallies, ([, { sums }]) => greatest(sums.metered?.wh ?? 0n, 0n));
+  if (!isLargeDifference(shared, consumed)) return;
+
+  for (const [point, { sums }] of tallies) {
+    const part = partOf(search, holderAt(tenancies, point, from), from);
+    const { wh = 0n } = sums.gap ?? {};
+    const bought = sumOf([sums.local ?? [], sums.supplier ?? []].flat());
+    const stake = bought.wh > 0n ? (wh * bought.amount) / bought.wh : supplierCharge(search, day, -wh, false);
+    if (wh !== 0n)
+      addFinding(search.findings, part, {
+        from,
+        to,
+        cause: "metering-difference",
+        wh,
+        stake,
+        proposed: stake,
+      });
+  }
+}
+
+/** A point behind a main meter pays the house's own price, so only late energy from the supplier can have an excess. */
+async function findLatePrices(
+  search: LedgerSearch,
+  site: Pick<OpenAccounts, "keeper" | "siteAccounts">,
+): Promise<void> {
+  const { siteAccounts } = site;
+  const isFromSupplier = ({ event, account }: LateShare) => event.against !== "house" && account !== HOUSE;
+  for (const period of search.held
+    .map(asPeriod)
+    .filter((one) => lateShares(siteAccounts, one).some(isFromSupplier)))
+    for (const { account, fromMs, toMs, microCoins } of await siteLateExcess(site, period)) {
+      const from = fromMs / siteAccounts.genesis.intervalMs;
+      const to = toMs / siteAccounts.genesis.intervalMs;
+      const finding = {
+        from,
+        to,
+        cause: "late-price",
+        wh: null,
+        stake: -microCoins,
+        proposed: -microCoins,
+      } as const;
+      addFinding(search.findings, partOf(search, account, to - 1), finding);
+    }
+}
+
+async function findGaps(search: LedgerSearch, siteAccounts: SiteAccounts): Promise<void> {
+  const { points, state, genesis } = siteAccounts;
+  const runs = new Map([...points.keys()].map((point): [MemberId, Run[]] => [point, []]));
+  for (const summary of summariesIn(siteAccounts, ALL_TIME))
+    for (const [point, tally] of Object.entries(summary.tallies()) as [MemberId, Tally][])
+      runs.get(point)?.push(...tally.runs);
+  for (const late of eventsOf(siteAccounts, "late"))
+    if (late.start.length > 0) runs.get(late.point)?.push(late);
+
+  // The ledger gives up a gap within 35 days of its end, so the run for an earlier period has found the older ones.
+  const since = oldestOpen(asPeriod(merged(search.scopes)[0] ?? ALL_TIME).from, genesis.intervalMs) - 1;
+  for (const [point, own] of runs) {
+    const owner = ownerOf(search, point);
+    const roles = points.get(point)?.meters.map(({ role }) => role) ?? [];
+    const expectedTo = state.members.has(point) ? 0 : retirementOf(siteAccounts, point, own);
+    if (owner) await findUnsettledGaps(search, { owner, roles, runs: own, expectedTo }, since);
+  }
+}
+
+/** Returns the interval from which a point was no longer listed. */
+function retirementOf(siteAccounts: SiteAccounts, point: MemberId, runs: readonly Run[]): number {
+  const listings = eventsOf(siteAccounts, "listing");
+  const last = listings.findLastIndex(({ points }) =>
+    points.some(({ name }) => meteringPointIdOf(name) === point),
+  );
+  return listings.slice(last + 1).find(({ at }) => runs.every(({ to }) => to <= at))?.at ?? 0;
+}

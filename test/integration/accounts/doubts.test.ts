@@ -1,0 +1,147 @@
+/** Doubtful bills on real ledgers, decided with commands. */
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import type { BillsView } from "../../../agent/api/printed/bills.ts";
+import { houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
+import { withTreasurer } from "../../support/accounts/billedTreasurer.ts";
+import { hledgerBalances } from "../../support/accounts/hledger.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
+import { keepMismatches } from "../../support/storage/keptMismatches.ts";
+
+const test = suite("doubtful bills");
+const SETTINGS = `issuer: Test Street Association
+taxPercent: { usual: 20, sold: 20 }
+changes:
+  - { from: 2026-06-30, taxPercent: { usual: 10 } }
+`;
+const JUMP = hourAt("2026-06-27 02:00");
+const NIGHT = hourAt("2026-06-28 01:00");
+const PLAN = {
+  from: "2026-06-27",
+  until: "2026-07-02",
+  move: "2026-06-29 12:00",
+  rekey: "2026-06-28 12:00",
+  late: "2026-06-28 15:00",
+  // The connections carry 11 kW, and no home has energy to sell at night.
+  planted: { [`dep2 ${JUMP}`]: [0, 46_000], [`dep3 ${NIGHT}`]: [0, 10_000] },
+} as const;
+const rowsOf = ({ doubts = [] }: BillsView) =>
+  doubts.map((one) => [one.account, one.cause, one.wh, one.proposedCents]);
+
+test("a street's doubtful bills wait despite --yes, and any gateway accepts the decided ones", () =>
+  withTreasurer(async ({ edso, ok, bills, configure, directory }) => {
+    const run = (line: string) => edso(line.split(" "));
+    const period = "--from 2026-06-27 --to 2026-06-30";
+    await configure(SETTINGS);
+    const tenTimes = {
+      meter: 1,
+      role: "consumption",
+      factorPpm: 10_000_000,
+      from: NIGHT,
+      to: NIGHT + 1,
+    } as const;
+    await keepMismatches(directory, [[memberIdOfKey("dep3"), tenTimes]]);
+
+    const first = await run(`bill --all ${period} --yes --json --out ${directory}/bills`);
+    const view = first.json() as BillsView;
+    assert.equal(
+      [first.exit, rowsOf(view)],
+      [
+        75,
+        [
+          ["0002", "above-rating", 35_000, -1_120],
+          ["0003", "scale", 9_000, -288],
+        ],
+      ],
+    );
+    assert.equal(
+      view.bills.map(({ bill }) => bill.account),
+      ["0001", "0004", "0005", "0006", "0007"],
+    );
+
+    const text = (await ok(`bill --all ${period} --draft`)).replace(/\s+/g, " ");
+    assert.match(text, /0002 dep2 2026-06-27 02:00 2026-06-27 03:00 above-rating 35\.000 credit 11\.20/);
+    const [, advised = ""] = /`edso (books decide[^`]*)`/.exec(text) ?? [];
+    const [jump = "", scale = ""] = view.doubts?.map(({ id }) => id) ?? [];
+    for (const words of ["--keep", `${jump} --all --keep`, jump, `${jump} --credit 0`, "--all --credit 3"])
+      assert.is((await run(`books decide ${words} ${period} --yes`)).exit, 64, words);
+    await ok(`${advised.replace("DOUBT", scale)} --yes`);
+    await ok(`books decide ${jump} ${period} --credit 14.40 --yes`);
+    assert.match((await run(`books decide ${jump} ${period} --keep --yes`)).error, "DOUBT_UNKNOWN");
+    assert.match(
+      await ok("books history"),
+      /decided doubts about bills.*-14\.40 on the bill of account 0002/s,
+    );
+
+    const decided = (await bills(`--all ${period}`)).filter(({ standing }) => standing === "new");
+    assert.equal(
+      decided.map(({ account, figures }) => [
+        account,
+        figures.lines.at(-1)?.cents,
+        figures.lines.at(-1)?.taxPercent,
+      ]),
+      [
+        ["0002", -1_440, 20],
+        ["0003", -288, 20],
+      ],
+    );
+    const file = join(directory, `bills/0002-bill-${decided[0]?.number}`);
+    assert.match(await readFile(`${file}.html`, "utf8"), "The issuer has decided to credit €14.40.");
+    assert.match(await ok(`street check-bill ${file}.json`), /matches the ledger.*-14\.40/s);
+
+    const adjust = async (words: string) => {
+      const done = await run(`books adjust 0003 --credit 3 --text Meter ${words} --yes`);
+      return done.exit === 0 ? done.out : done.error.replace(/\s+/g, " ");
+    };
+    for (const [words, expected] of [
+      ["--from 2026-06-29", "must be given together"],
+      ["--from 2026-06-29 --to 2026-06-29", "at least one day"],
+      ["--from 2026-06-29 --to 2999-01-01", "must not end in the future"],
+      ["--from 2026-06-29 --to 2026-07-01", "the tax rate changes on 2026-06-30"],
+      ["--from 2026-06-30 --to 2026-07-01 --bill 7", "bill 7 is for other days"],
+      ["--from 2026-06-30 --to 2026-07-01", "including 10 % tax"],
+      ["--from 2026-06-29 --to 2026-07-01 --sale", "including 0 % tax"],
+    ] as const)
+      assert.match(await adjust(words), expected);
+
+    if (!hasPrograms("the check of the journal", "hledger")) return;
+    const balances = hledgerBalances(await ok("books journal"));
+    assert.is(
+      balances["Assets:Receivable:0002"],
+      `${((decided[0]?.figures.dueCents ?? 0) / 100).toFixed(2)} EUR`,
+    );
+  }, PLAN));
+
+test("a site's bill waits for a wrong meter, and the ledger's balance follows the decision", () =>
+  withBilledHouse(async ({ directory, past, until, ok, code, balance }) => {
+    await until("2025-03-30");
+    const period = "--from 2025-03-29 --to 2025-03-30";
+    const drafts = async () => JSON.parse(await ok(`bill --all --draft --json ${period}`)) as BillsView;
+    const sound = await drafts();
+    const usual = sound.bills.find(({ bill }) => bill.account === "0002")!.bill.figures;
+    assert.is(sound.doubts, undefined);
+
+    const [gateway] = past.modules.context.roster.members;
+    const half = {
+      point: "flat-2",
+      role: "consumption",
+      factorPpm: 250_000,
+      from: houseInterval("2025-03-29"),
+    } as const;
+    await keepMismatches(directory, [[gateway!.id, half]]);
+    const [doubt, ...others] = (await drafts()).doubts ?? [];
+    assert.equal([doubt?.account, doubt?.wh, others], ["0002", 3 * usual.meteredWh, []]);
+    assert.is(await code(`bill --all ${period} --out ${directory}/bills`), "BILLS_WAIT");
+
+    const before = balance(2);
+    await ok(`books decide --all ${period} --charge 2.50`);
+    await ok(`bill --all ${period} --out ${directory}/bills`);
+    const decided = (await drafts()).bills.find(({ bill }) => bill.account === "0002");
+    assert.equal([decided?.standing, decided?.bill.figures.totalCents], ["issued", usual.totalCents + 250]);
+    assert.ok(balance(2) <= before - 2_500_000n);
+  }));
+
+test.run();

@@ -1,0 +1,306 @@
+/** Which of a street's bills wait, what is proposed, and what a decision does. The supplier sells at 0.32 and buys at 0.08. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { documentOf } from "../../../../../../agent/app/accounts/bills/documentOf.ts";
+import { planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
+import { planUndo } from "../../../../../../agent/app/accounts/history/planUndo.ts";
+import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
+import { DAY_MS } from "../../../../../../agent/core/units.ts";
+import {
+  ASH,
+  correction,
+  day,
+  days,
+  ELM,
+  inventedStreet,
+  lateReading,
+  OAK,
+  supplied,
+} from "../../../../../support/accounts/inventedStreet.ts";
+import { failsWith } from "../../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
+import { euroPolicy } from "../../../../../support/ledger/testTariff.ts";
+import { keepMismatches } from "../../../../../support/storage/keptMismatches.ts";
+
+const policyFrom = (first) =>
+  euroPolicy({ supplierPaidBy: "street", timeZone: "UTC" }, { intervalMs: DAY_MS, earliest: day(first) });
+/** Oak and elm each buy 10 kWh for 3.00. */
+const USUAL = { residuals: [supplied(OAK, 10_000n), supplied(ELM, 10_000n)] };
+const TRADE = {
+  from: ELM,
+  to: OAK,
+  wh: 8_000n,
+  fuels: [],
+  price: 200_000n,
+  paid: 1_600_000n,
+  received: 1_600_000n,
+  fee: 0n,
+  carbon: 0n,
+};
+const SIGNAL = { excess: 0n, deficit: 0n, unmet: 0n, unsold: 0n };
+
+/** Returns a day on which a plausibility limit has applied to oak. */
+function limited({ overRating = 0n, generated = 0n, consumed = 0n }, at = 1) {
+  const basis = { since: day(at), met: 0n, apart: { generated, consumed }, overRating };
+  return { ...USUAL, adjustments: [{ ...correction(OAK, 0n), basis }] };
+}
+
+/** Returns a day on which oak's counter is settled for the days `[from, to)`. */
+function counted(from, to, start, end) {
+  const late = lateReading(days(from, to), correction(OAK, end - start));
+  late.signed.reading.content.meters = [{ meter: 0, resolutionMilliWh: 1, start: [start], end: [end] }];
+  return { late: [late] };
+}
+
+function withStreet(name, plan, use) {
+  test(name, () =>
+    withTemporaryDirectory((directory) => {
+      const { policy = policyFrom(1), head, ...rest } = plan;
+      const open = async (more) =>
+        streetAccounting(
+          await inventedStreet(directory, { ...rest, head: { policies: [{ policy }], ...head }, ...more }),
+        );
+      const run = async (from, to, order = {}, more = {}) => {
+        const planned = await (await open(more)).planBills({
+          period: days(from, to),
+          corrects: false,
+          ...order,
+        });
+        const bills = planned.bills.filter(({ standing }) => standing === "new").map(({ bill }) => bill);
+        const { doubts } = planned.preview;
+        return {
+          ...planned,
+          bills,
+          ids: doubts.map(({ id }) => id),
+          doubts: doubts.map(
+            ({ account, cause, wh, proposedCents }) => `${account} ${cause} ${wh} ${proposedCents}`,
+          ),
+          totals: bills.map(({ number, account, figures }) => `${number}: ${account} ${figures.totalCents}`),
+        };
+      };
+      const decide = async (from, to, amount, more = {}) => {
+        const order = { period: days(from, to), corrects: false };
+        await (await planDecision(await open(), { order, amount, isAlways: false, ...more })).commit();
+      };
+      return use({ directory, open, run, decide });
+    }),
+  );
+}
+
+withStreet(
+  "a doubtful bill waits and takes no number, and then states the decision",
+  { blocks: [limited({ overRating: 5_000n })] },
+  async ({ run, decide }) => {
+    const first = await run(1, 2);
+    assert.equal([first.doubts, first.totals], [["0001 above-rating 5000 -160"], ["1: 0002 300"]]);
+    await first.commit();
+
+    await decide(1, 2, "accept");
+    const second = await run(1, 2);
+    assert.equal([second.doubts, second.totals], [[], ["2: 0001 140"]]);
+    assert.match(
+      documentOf(second.bills[0]).remarks.join(),
+      /5\.000.kWh: The meter counted more .* decided to credit €1\.60/,
+    );
+    await second.commit();
+
+    assert.equal((await run(1, 2, { corrects: true })).totals, [], "the bill stays valid");
+    assert.equal((await run(1, 2, { corrects: true, cancels: 2 })).totals, ["3: 0001 0"]);
+  },
+);
+
+withStreet(
+  "a later period does not bypass a first bill that waits",
+  { blocks: [limited({ overRating: 5_000n }), USUAL] },
+  async ({ run }) => {
+    assert.equal((await run(2, 3)).doubts, ["0001 above-rating 5000 -160"]);
+  },
+);
+
+withStreet(
+  "another amount decides one doubt, and an undone decision lets the bill wait again",
+  { blocks: [limited({ overRating: 5_000n, generated: 20_000n })] },
+  async ({ open, run, decide }) => {
+    const { ids, doubts } = await run(1, 2);
+    assert.equal(doubts, ["0001 export-above-rating 20000 -160", "0001 above-rating 5000 -160"]);
+    await failsWith(() => decide(1, 2, 10_000n), "ENTRY_INVALID");
+    await failsWith(() => decide(1, 2, 1n, { ids: [ids[0]] }), "ENTRY_INVALID");
+    await failsWith(() => decide(1, 2, "accept", { ids: [ids[0], "other"] }), "DOUBT_UNKNOWN");
+
+    await decide(1, 2, -500_000n, { ids: [ids[0]] });
+    assert.equal((await run(1, 2)).totals, ["1: 0002 300"]);
+    await decide(1, 2, "keep");
+    const { totals, bills } = await run(1, 2);
+    assert.equal([totals[0], bills[0].figures.lines.at(-1).isSale], ["1: 0001 250", true]);
+
+    await (await planUndo(await open(), { target: "2" })).commit();
+    assert.equal((await run(1, 2)).ids, [ids[1]]);
+  },
+);
+
+for (const [isAlways, later] of [
+  [true, ["3: 0001 108", "4: 0002 300"]],
+  [false, ["3: 0002 300"]],
+])
+  withStreet(
+    `a decision ${isAlways ? "for a cause covers" : "for one doubt does not cover"} the next month`,
+    { blocks: [limited({ overRating: 5_000n }), limited({ overRating: 6_000n }, 2)] },
+    async ({ run, decide }) => {
+      await decide(1, 2, "accept", { isAlways });
+      await (await run(1, 2)).commit();
+      assert.equal((await run(2, 3)).totals, later);
+    },
+  );
+
+withStreet(
+  "less than one euro is settled in the household's favour and stated",
+  { blocks: [limited({ overRating: 3_100n }), limited({ overRating: 3_125n }, 2)] },
+  async ({ run }) => {
+    const { totals, bills, commit } = await run(1, 2);
+    assert.equal([totals[0], bills[0].doubts[0].decidedBy], ["1: 0001 201", "threshold"]);
+    await commit();
+    assert.equal((await run(2, 3)).doubts, ["0001 above-rating 3125 -100"]);
+  },
+);
+
+withStreet(
+  "an impossible advance always waits",
+  { blocks: [limited({ consumed: 10n })] },
+  async ({ run }) => {
+    assert.equal((await run(1, 2)).doubts, ["0001 implausible 10 0"]);
+  },
+);
+
+const AROUND_GAP = [USUAL, counted(1, 2, 0n, 1_000n), USUAL, counted(3, 4, 11_000n, 12_000n), USUAL, USUAL];
+const OPEN_GAP = {
+  coverage: { gaps: [{ from: day(2), to: day(2), before: {} }] },
+  totals: { corrected: {} },
+};
+
+withStreet(
+  "a gap is doubted once it is given up, with the energy between its counters, and only once",
+  { blocks: AROUND_GAP },
+  async ({ run, decide }) => {
+    assert.equal((await run(1, 5)).doubts, ["0001 unsettled-gap 10000 320"]);
+    const whileOpen = await run(1, 5, {}, { head: { members: new Map([[OAK, OPEN_GAP]]) } });
+    assert.equal(whileOpen.doubts, []);
+    await whileOpen.commit();
+
+    await decide(5, 6, "accept");
+    const next = await run(5, 6);
+    assert.is(next.totals[0], "3: 0001 620");
+    await next.commit();
+    assert.is((await run(6, 7)).totals[0], "5: 0001 300");
+  },
+);
+
+withStreet(
+  "a gap that is settled after the period is not doubted",
+  { blocks: [...AROUND_GAP, counted(2, 3, 1_000n, 11_000n)] },
+  async ({ run }) => {
+    assert.equal((await run(1, 5)).doubts, []);
+  },
+);
+
+const missing = (at) => ({
+  outcome: {
+    interval: day(at),
+    missing: [{ member: OAK, reason: "no-reading" }],
+    orders: [],
+    signal: SIGNAL,
+    stop: "balanced",
+    trades: [],
+    residuals: [],
+  },
+});
+
+withStreet(
+  "a gap that a removal has ended is estimated from the usual use",
+  { blocks: [{}, { ...counted(1, 2, 0n, 4_000n), ...missing(2) }, missing(3)] },
+  async ({ run }) => {
+    assert.equal((await run(1, 4)).doubts, ["0001 unsettled-gap 8000 256"]);
+  },
+);
+
+withStreet(
+  "a counter that was reported as wrong is corrected on the next bill, once",
+  { blocks: [{}, counted(1, 2, 0n, 2_000n), USUAL, USUAL] },
+  async ({ directory, run, decide }) => {
+    await (await run(1, 3)).commit();
+    await keepMismatches(directory, [
+      [OAK, { role: "consumption", ...days(1, 2) }],
+      [ASH, { factorPpm: 0, ...days(4, 5) }],
+    ]);
+    assert.equal((await run(3, 4)).doubts, ["0001 scale 18000 540"]);
+    await decide(3, 4, "accept");
+    await (await run(3, 4)).commit();
+    assert.equal((await run(4, 5)).doubts, ["0003 uncounted null 0"]);
+
+    writeFileSync(join(directory, "mismatch-reports.cbor"), "damaged");
+    assert.equal((await run(4, 5, { named: ["1"] })).doubts, ["0001 unreadable-reports null 0"]);
+  },
+);
+
+withStreet(
+  "the first prices cover the time before them",
+  {
+    blocks: [{ trades: [TRADE], residuals: [supplied(OAK, 10_000n)], settlement: null }, USUAL],
+    policy: policyFrom(2),
+  },
+  async ({ run, decide }) => {
+    assert.equal((await run(1, 3)).doubts, ["0001 no-prices 18000 480", "0002 no-prices 8000 -160"]);
+    await decide(1, 3, "accept");
+    assert.equal((await run(1, 3)).totals, ["1: 0001 780", "2: 0002 140"]);
+  },
+);
+
+const { tariff, ...FIRST } = policyFrom(1);
+const UNANSWERED = { ...FIRST, tariff: { ...tariff, supplierPaidBy: "homes" } };
+
+withStreet(
+  "shared energy without an answer is billed only if the next answer is a joint contract",
+  { blocks: [{ trades: [TRADE] }, {}], policy: UNANSWERED },
+  async ({ run }) => {
+    assert.equal((await run(1, 2)).doubts, ["0001 no-answer 8000 -160", "0002 no-answer 8000 160"]);
+    const policies = [{ policy: UNANSWERED }, { policy: { ...policyFrom(2), version: 2 } }];
+    assert.equal((await run(1, 2, {}, { head: { policies } })).doubts, [
+      "0001 no-answer 8000 0",
+      "0002 no-answer 8000 0",
+    ]);
+  },
+);
+
+const dated = {
+  publisher: ASH,
+  zone: null,
+  trade: null,
+  supplierBuys: null,
+  supplierSells: { permille: 1_000, markup: 0n },
+};
+const series = [{ publisher: ASH, from: day(1), step: 1, prices: [300_000n] }];
+
+withStreet(
+  "a day without its day-ahead prices is doubted, but not the trades that have none",
+  {
+    blocks: [USUAL, { residuals: [supplied(OAK, 10_000n)], trades: [TRADE] }],
+    policy: { ...FIRST, tariff: { ...tariff, dated } },
+    head: { series },
+  },
+  async ({ run }) => {
+    assert.equal((await run(1, 3)).doubts, ["0001 no-market-prices 10000 0"]);
+  },
+);
+
+const LATE = lateReading(days(-40, 1), correction(OAK, 100_000n));
+
+withStreet(
+  "energy that is estimated for over 35 days, or that lacks its blocks, waits",
+  { blocks: [{ late: [LATE], final: { unchecked: [{ member: OAK, ...days(-40, 0) }] } }] },
+  async ({ run }) => {
+    assert.equal((await run(1, 2)).doubts, ["0001 long-gap 100000 0", "0001 missing-blocks null 0"]);
+  },
+);
+
+test.run();
