@@ -7,6 +7,7 @@ import { Command } from "commander";
 import { usageError } from "../../app/failures/appError.ts";
 import { configOf } from "../../app/meters/checkedConfig.ts";
 import { sampleOf, withBorrowedLines } from "../../app/meters/lines.ts";
+import { differenceWarnings } from "../../app/site/differenceWarnings.ts";
 import type { PolledMeter } from "../../app/site/meteringPointList.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { type MeterOnLine, meteringPointMeters } from "../../config/settings/meteringPointsInConfig.ts";
@@ -68,6 +69,7 @@ async function check(names: readonly string[], flags: Flags, dependencies: Meter
   terminal.out(pollTable(polled, config));
   terminal.out(wrapped(busTimingText(polled, config, genesis.intervalMs), terminal.columns));
   throwIfFaulty(polled);
+  for (const warning of differenceWarnings(polled)) terminal.out(wrapped(`${warning}\n`, terminal.columns));
   if (loadW === null)
     return terminal.out(
       wrapped(

@@ -8,6 +8,7 @@ import { height, type IntervalIndex } from "../../core/units.ts";
 import type { Cancel } from "../../ports/clock.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import { type ComparedInterval, withComparedIntervals } from "./meteringDifference.ts";
 
 /** The dependencies of {@link BlockWatch}. */
 export type BlockWatchModules = {
@@ -32,6 +33,7 @@ export class BlockWatch {
   #seen = new Map<MemberId, Seen>();
   /** The newest block that was seen, and the voters whose certificate the next one embeds. */
   #last: { readonly height: number; readonly voters: LedgerContext["voters"]["voters"] } | null = null;
+  #compared: readonly ComparedInterval[] = [];
   #cancel: Cancel = () => {};
 
   constructor(modules: BlockWatchModules) {
@@ -61,8 +63,15 @@ export class BlockWatch {
     return (this.#last?.height === this.#modules.ledger.state.height && this.#seen.get(member)) || {};
   }
 
-  #note({ header, body }: Block): void {
-    const { roster, voters } = this.#modules.ledger.contextAt(header.height);
+  /** Returns the intervals of the last day in which a site's meters were compared, as far as this run has seen them. */
+  compared(): readonly ComparedInterval[] {
+    return this.#compared;
+  }
+
+  #note(block: Block): void {
+    const { header, body } = block;
+    const { roster, voters, genesis } = this.#modules.ledger.contextAt(header.height);
+    this.#compared = withComparedIntervals(this.#compared, block, genesis.intervalMs);
     const parent = this.#last?.height === header.height - 1 ? this.#last : null;
     this.#seen = new Map(roster.members.map(({ id }) => [id, { ...(parent && this.#seen.get(id)) }]));
     this.#last = { height: header.height, voters: voters.voters };

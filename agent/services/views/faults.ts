@@ -15,11 +15,13 @@ import { shownName } from "../../core/membership/displayName.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
 import { absenceFaults } from "../health/absenceFaults.ts";
+import type { BlockWatch } from "../health/blockWatch.ts";
 import { counterFaults, droppedGapFaults, misplacedFault, unchangedNote } from "../health/counterFaults.ts";
 import { type FoundFault, fault, partOf, sentence } from "../health/fault.ts";
 import { neighbourFaults } from "../health/homeFindings.ts";
 import type { InstallationWatch } from "../health/installationWatch.ts";
 import { concernsSilentInverter, meterFaults } from "../health/meterFaults.ts";
+import { meteringDifferenceFaults } from "../health/meteringDifference.ts";
 import { outboxFaults } from "../health/outboxFaults.ts";
 import { peerFaults } from "../health/peerFaults.ts";
 import { systemUpdateFaults, undoneUpdateFaults } from "../health/systemUpdateFaults.ts";
@@ -46,6 +48,7 @@ export type FaultFacts = NoticeFacts &
     readonly outbox: Pick<Outbox, "pending">;
     readonly keeper: Pick<LedgerKeeper, "room" | "lacking">;
     readonly counterChecks: Pick<CounterChecks, "mismatches" | "misplaced">;
+    readonly blockWatch: Pick<BlockWatch, "compared">;
     readonly installation: Pick<InstallationWatch, "faults">;
     readonly meterRecords: Pick<MeterRecords, "unchanged" | "dropped">;
     readonly displayNames: Pick<DisplayNameSharing, "all"> & { street(): string | null };
@@ -104,6 +107,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...facts.counterChecks.misplaced().map(misplacedFault),
     ...facts.meterRecords.unchanged().map((one) => unchangedNote(one, times.nowMs)),
     ...droppedGapFaults(facts.meterRecords.dropped, ledger.next.genesis.intervalMs, times.nowMs),
+    ...meteringDifferenceFaults(facts.blockWatch.compared()),
     ...streetFaults(facts, street),
     ...notices(facts).map((one) => ({
       ...noticeFault(one),

@@ -43,6 +43,7 @@ const KINDS = {
   meterStands: { codes: "METER_NOT_COUNTING", screen: "meters" },
   meterLoss: { codes: "METER_ENERGY_LOST METER_GAP_DROPPED", screen: "meters" },
   meterExcess: { codes: "METER_ENERGY_EXCESS", screen: "meters" },
+  meterDifference: { codes: "METER_SITE_DIFFERENCE" },
   meterUnchanged: { codes: "METER_UNCHANGED", screen: "meters" },
   meterScale: { codes: "METER_COUNTER_SCALE", screen: "meters" },
   meterDirection: { codes: "METER_COUNTER_DIRECTION", screen: "meters" },
