@@ -39,7 +39,7 @@ test("are readable by founders and later members, and occur in no genesis, trans
             `--meter grid:eastron-sdm630:1:PLANTED-${index} --listen /ip4/127.0.0.1/tcp/${4001 + index}`,
         );
       const admin = `--admin-keys ${at("admin")}`;
-      const genesis = `admin genesis ${at(first, "enrolment.cbor")} ${at(second, "enrolment.cbor")} ${admin} --street street`;
+      const genesis = `admin genesis ${at(first, "enrolment.cbor")} ${at(second, "enrolment.cbor")} ${admin} --street street --mode islanded`;
       await edso(`${genesis} --out ${at("genesis.cbor")}`);
       await edso(`${genesis} --plain-names --out ${at("plain.cbor")}`);
       await edso(

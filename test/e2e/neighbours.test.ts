@@ -29,7 +29,16 @@ async function layOut(root: string, ports: readonly number[]): Promise<void> {
     assert.is(made.code, 0, made.stderr);
   }
   const enrolments = NAMES.map((name) => join(root, name, "enrolment.cbor"));
-  const files = ["--street", "lab", "--out", join(root, "genesis"), "--admin-keys", join(root, "admin")];
+  const files = [
+    "--street",
+    "lab",
+    "--mode",
+    "islanded",
+    "--out",
+    join(root, "genesis"),
+    "--admin-keys",
+    join(root, "admin"),
+  ];
   const signed = await edso("admin", "genesis", ...enrolments, ...files, "--first-interval", NO_VOTES_BEFORE);
   assert.is(signed.code, 0, signed.stderr);
   for (const name of NAMES) await copyFile(join(root, "genesis"), join(root, name, "genesis.cbor"));

@@ -80,9 +80,9 @@ export function genesisCommand(dependencies: CliDependencies): Command {
     .requiredOption("--street <id>", "name of the street")
     .option("--interval-seconds <s>", "length of an interval", "900")
     .addOption(
-      new Option("--mode <mode>", "whether the street has a grid supplier; prompts in a terminal")
-        .choices(GRID_MODES)
-        .default("islanded"),
+      new Option("--mode <mode>", "whether the street has a grid supplier; required in a script").choices(
+        GRID_MODES,
+      ),
     )
     .option("--term-max <blocks>", "maximum length of a DSO's term, in blocks", "96")
     .option("--first-interval <number>", "first interval of block 1, or now for the next interval", "now")
@@ -98,12 +98,19 @@ export function genesisCommand(dependencies: CliDependencies): Command {
     .option(...MAJORITY_OPTION)
     .option(...OPEN_FOR_OPTION)
     .option("--json", "print the result as JSON")
-    .action(async (paths: readonly string[], flags: GenesisFlags, command: Command) => {
-      const isAsked =
-        command.getOptionValueSource("mode") === "default" && dependencies.terminal.isAttended === true;
-      const mode = isAsked ? await askMode(dependencies.terminal) : flags.mode;
+    .action(async (paths: readonly string[], flags: Omit<GenesisFlags, "mode"> & { mode?: GridMode }) => {
+      const mode = flags.mode ?? (await askedMode(dependencies));
       await signGenesis(paths, { ...flags, mode }, dependencies);
     });
+}
+
+/** The mode can never be changed, so it has no default. */
+function askedMode({ terminal }: CliDependencies): Promise<GridMode> {
+  if (terminal.isAttended === true) return askMode(terminal);
+  throw usageError(
+    "--mode is missing, and cannot be changed later",
+    "add --mode grid-tied if the street has a supplier, or --mode islanded if it must supply itself",
+  );
 }
 
 async function signGenesis(

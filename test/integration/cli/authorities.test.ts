@@ -114,6 +114,8 @@ test("the text of a refused enrolment cannot send control characters to the term
     const { error } = await edso([
       "admin",
       "genesis",
+      "--mode",
+      "islanded",
       file("a"),
       file("b"),
       "--street",

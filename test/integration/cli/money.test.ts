@@ -172,7 +172,7 @@ test("the expiry of the policies is reported in the log, in the status and to th
     for (const text of told) assert.match(text, "Policy 1 ends in 10 days");
   }));
 
-test("admin genesis asks a terminal for the mode, and uses and explains the default in a script", () =>
+test("admin genesis asks a terminal for the mode, and needs the option in a script", () =>
   withTemporaryDirectory(async (directory) => {
     await writeFile(`${directory}/a`, encode(cborEnrolment(testEnrolment("a"))));
     const signed = (out: string, overrides: CliOverrides, ...more: string[]) =>
@@ -191,7 +191,8 @@ test("admin genesis asks a terminal for the mode, and uses and explains the defa
         ],
         overrides,
       );
-    assert.match((await signed("1", {})).out, /islanded +no supplier: at night/);
+    assert.match((await signed("1", {})).error, "--mode is missing");
+    assert.match((await signed("1", {}, "--mode", "islanded")).out, /islanded +no supplier: at night/);
     assert.match(
       (await signed("2", { isTerminal: true, answers: ["Grid tied"] })).out,
       /grid-tied {2}at night/,

@@ -180,6 +180,8 @@ async function createUnpriced({ street, lab, closers }: Scene): Promise<Gateway>
     [
       "admin",
       "genesis",
+      "--mode",
+      "islanded",
       `${data}/enrolment.cbor`,
       "--out",
       `${data}/genesis.cbor`,

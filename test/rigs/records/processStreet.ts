@@ -51,7 +51,7 @@ export class ProcessStreet {
     }
     const regulator = /\b0[23][0-9a-f]{64}/.exec(await this.edso("admin regulator-key --keys ~/regulator"));
     const enrolments = this.names.map((name) => `~/${name}/enrolment.cbor`).join(" ");
-    const terms = `--street street --interval-seconds ${this.intervalSeconds} --records --regulator ${regulator} --inquiry-days 30`;
+    const terms = `--street street --mode islanded --interval-seconds ${this.intervalSeconds} --records --regulator ${regulator} --inquiry-days 30`;
     const said = await this.edso(
       `admin genesis ${enrolments} --admin-keys ~/admin --out ~/genesis.cbor ${terms}`,
     );

@@ -76,7 +76,15 @@ init("an undiallable address that an older release enrolled is kept out of the g
     const signature = await identityOf(join(data, "keys")).sign(enrolmentSignBytes(body));
     await writeFile(file, encode(cborEnrolment({ body, signature })));
     const files = [file, "--out", join(root, "genesis"), "--admin-keys", join(root, "admin")];
-    const run = await edso(["admin", "genesis", ...files, "--street", body.microgridId]);
+    const run = await edso([
+      "admin",
+      "genesis",
+      ...files,
+      "--mode",
+      "islanded",
+      "--street",
+      body.microgridId,
+    ]);
     assert.is(run.exit, 65);
     assert.match(run.error, /ENROLMENT_ADDRESS.*192\.0\.2\.7:4001/s);
   }),
@@ -299,7 +307,18 @@ admin("refuses another microgrid's enrolment, the same one twice, and a missing 
     const [first = "", second = ""] = await twoEnrolments(root);
     const out = join(root, "genesis.cbor");
     const keys = join(root, "admin");
-    const other = ["admin", "genesis", "--out", out, "--admin-keys", keys, "--street", "elsewhere"];
+    const other = [
+      "admin",
+      "genesis",
+      "--mode",
+      "islanded",
+      "--out",
+      out,
+      "--admin-keys",
+      keys,
+      "--street",
+      "elsewhere",
+    ];
     for (const [args, exit, told] of [
       [[...other, first], 65, "ENROLMENT_MICROGRID every enrolment is for the street street"],
       [[...genesisArgs(out, keys), first, second, first], 65, "GENESIS_DUPLICATE"],
@@ -379,7 +398,7 @@ function initArgs(name: string, data: string): readonly string[] {
 }
 
 function genesisArgs(out: string, keys: string): readonly string[] {
-  return ["admin", "genesis", "--out", out, "--admin-keys", keys, "--street", "street"];
+  return ["admin", "genesis", "--mode", "islanded", "--out", out, "--admin-keys", keys, "--street", "street"];
 }
 
 async function twoEnrolments(root: string): Promise<readonly string[]> {

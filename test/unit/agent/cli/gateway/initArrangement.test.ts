@@ -138,7 +138,16 @@ test("a new street refuses an older enrolment with a battery meter alone", () =>
     const path = join(root, "enrolment.cbor");
     await writeFile(path, encode(cborEnrolment(testEnrolment("dep1", [], { meters }))));
     const files = ["--out", join(root, "genesis.cbor"), "--admin-keys", join(root, "keys")];
-    const { error } = await edso(["admin", "genesis", path, ...files, "--street", "test-street"]);
+    const { error } = await edso([
+      "admin",
+      "genesis",
+      path,
+      ...files,
+      "--mode",
+      "islanded",
+      "--street",
+      "test-street",
+    ]);
     assert.match(error, "ENROLMENT_BATTERY");
   }));
 
