@@ -7,7 +7,7 @@ import * as z from "zod";
 import { CHARGE_KINDS } from "../../core/site/chargeKinds.ts";
 import { finalSettlement } from "./billSettlement.ts";
 import { DOUBTS, pointDirection } from "./community.ts";
-import { type Doubt, days, decidedDoubt, openDoubts } from "./doubts.ts";
+import { type Doubt, days, decidedDoubts, openDoubts } from "./doubts.ts";
 
 const periodFields = { fromMs: z.int(), toMs: z.int() };
 
@@ -61,9 +61,7 @@ const figures = z.object({
       adjustment: z
         .object({ number: z.int(), text: z.string(), days: days.optional() })
         .optional()
-        .describe(
-          "Present if the issuer entered the line with `edso books adjust`, cancelled a bill (number 0), or decided a doubt (number -1).",
-        ),
+        .describe("Present for an entered adjustment, a cancellation (number 0) or a decision (number -1)."),
     }),
   ),
   roundingCents: z.int(),
@@ -154,7 +152,7 @@ export const billView = z.object({
   finalSettlement: finalSettlement
     .optional()
     .describe("Absent on a site's bill, and on a street's bill that has only the ledger's settlement."),
-  doubts: z.array(decidedDoubt).optional().describe("The doubts about this bill, and their decisions."),
+  doubts: decidedDoubts,
   cancels: z.int().optional().describe("The number of the cancelled bill, whose period is not charged."),
   followsCommunity: z
     .literal(true)

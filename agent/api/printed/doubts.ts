@@ -48,19 +48,24 @@ const doubt = time.extend({
     .describe("The exact times, for a cause that can become known after its time was billed."),
 });
 
-export const openDoubt = doubt.extend({
+const openDoubt = doubt.extend({
   id: z.string().describe("Names the doubt in `edso books decide`. It changes whenever the doubt does."),
   account: z.string(),
 });
 export type Doubt = z.infer<typeof openDoubt>;
 
-export const decidedDoubt = doubt.extend({
+const decidedDoubt = doubt.extend({
   cents: z.int().describe("What the decision adds to the bill."),
   decidedBy: z
     .enum(["treasurer", "rule", "threshold"])
     .describe("A decision for this doubt, a decision for its cause, or the rule for small amounts."),
 });
 export type DecidedDoubt = z.infer<typeof decidedDoubt>;
+
+export const decidedDoubts = z
+  .array(decidedDoubt)
+  .optional()
+  .describe("The doubts about a bill, and their decisions.");
 
 export const openDoubts = z
   .array(openDoubt)

@@ -3,7 +3,6 @@
  *
  * @source docs/reference/meter-faults.md, "Faults"
  */
-import { totalOf } from "../../base/totalOf.ts";
 import { greatest } from "../../core/integers.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { MAIN_METERING_POINT } from "../../core/membership/meteringPoints.ts";
@@ -26,17 +25,18 @@ export function withComparedIntervals(
 ): readonly ComparedInterval[] {
   const added = body.intervals.flatMap(({ interval, main, readings }) => {
     if (main === undefined || main.rule === "silence") return [];
-    const consumedWh = totalOf(readings, ({ reading: { member, content } }) =>
-      member === MAIN_METERING_POINT || content.kind !== "measured" ? 0n : greatest(-content.position, 0n),
-    );
+    let consumedWh = 0n;
+    for (const { member, content } of readings.map(({ reading }) => reading))
+      if (member !== MAIN_METERING_POINT && content.kind === "measured")
+        consumedWh += greatest(-content.position, 0n);
     return { interval, differenceWh: main.gap, consumedWh };
   });
   return [...known, ...added].filter(({ interval }) => (header.to - interval) * intervalMs < DAY_MS);
 }
 
 export function meteringDifferenceFaults(intervals: readonly ComparedInterval[]): readonly FoundFault[] {
-  const differenceWh = totalOf(intervals, (one) => one.differenceWh);
-  const consumedWh = totalOf(intervals, (one) => one.consumedWh);
+  const differenceWh = intervals.reduce((sum, one) => sum + one.differenceWh, 0n);
+  const consumedWh = intervals.reduce((sum, one) => sum + one.consumedWh, 0n);
   if (!isLargeDifference(differenceWh, consumedWh)) return [];
 
   const size = `${kwhText(Math.abs(Number(differenceWh)))} kWh ${differenceWh > 0n ? "more" : "less"}`;
