@@ -110,10 +110,10 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
         await tab.press("Report for the operator");
         assert.match(await readFile(await tab.saveDownload(directory), "utf8"), "0002 Ben Example");
         await does("of 1 issued bill have changed", "Import the values", "Preview the bills");
-        await does("waits for your decision", "Preview the corrections");
+        await does("for your decision", "Preview the corrections");
         await tab.does(["Period", { option: "Another period" }], ["Period", { option: "August" }]);
         await tab.sees("Bill 2 of account 0002 no longer matches its inputs");
-        await does("waits for your decision", "Correct the bills from");
+        await does("for your decision", "Correct the bills from");
         assert.is(await tab.page.getByLabel("Last day").inputValue(), "2026-08-31");
         await does("replaces no. 2", "Save the decision");
         await does("You have issued 1 bill.", "Issue 1 bill");

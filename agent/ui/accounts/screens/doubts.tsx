@@ -42,7 +42,7 @@ function Cause({ doubts, ...props }: Props & { readonly doubts: readonly [Doubt,
   );
 
   return (
-    <section class="notice bad doubt">
+    <section class="notice bad">
       <p>
         <strong>{t.doubts.waits(new Set(doubts.map(({ account }) => account)).size)}</strong> {what}
       </p>
