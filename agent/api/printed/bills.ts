@@ -7,6 +7,7 @@ import * as z from "zod";
 import { CHARGE_KINDS } from "../../core/site/chargeKinds.ts";
 import { finalSettlement } from "./billSettlement.ts";
 import { DOUBTS, pointDirection } from "./community.ts";
+import { type CrossCheck, crossCheckView } from "./crossCheck.ts";
 import { type Doubt, days, decidedDoubts, openDoubts } from "./doubts.ts";
 
 const periodFields = { fromMs: z.int(), toMs: z.int() };
@@ -153,6 +154,16 @@ export const billView = z.object({
     .optional()
     .describe("Absent on a site's bill, and on a street's bill that has only the ledger's settlement."),
   doubts: decidedDoubts,
+  moves: z
+    .array(z.object({ former: z.string(), next: z.string(), atMs: z.int() }))
+    .optional()
+    .describe(
+      "The dated moves in a street's home. From `atMs` on, the account `next` pays in place of `former`.",
+    ),
+  movedMicroCoins: z
+    .string()
+    .optional()
+    .describe("What these moves add to the ledger's charges to this account in the period."),
   cancels: z.int().optional().describe("The number of the cancelled bill, whose period is not charged."),
   followsCommunity: z
     .literal(true)
@@ -243,6 +254,8 @@ export const communityBillView = billView
     isUnregistered: true,
     savedCents: true,
     finalSettlement: true,
+    moves: true,
+    movedMicroCoins: true,
     followsCommunity: true,
     offLedgerMicroCoins: true,
   })
@@ -273,26 +286,6 @@ export type Bill = Omit<LedgerBill, "schema" | "ledger" | "rates" | "undatedRate
   Pick<CommunityBill, "rates" | "undatedRates" | "hasOpeningBalance" | "openingBalance"> &
   Pick<LedgerBill | CommunityBill, "schema"> &
   Partial<Pick<LedgerBill, "ledger"> & Pick<CommunityBill, "operator">>;
-
-const crossCheckView = z.object({
-  importedWh: z.int(),
-  exportedWh: z.int(),
-  billedWh: z.int(),
-  carriedWh: z.int().describe("The part of the metering difference that is carried over to the next period."),
-  ownSupplierWh: z.int().optional().describe("The energy of flats with their own supplier, if there is any."),
-  unbilledWh: z.int(),
-  billedCents: z.int().describe("The sum of the five amounts below."),
-  supplierCents: z.int(),
-  leviesCents: z.int().describe("Fees, carbon charges and imbalance."),
-  tradeRoundingCents: z
-    .int()
-    .describe("The result of rounding trades to a micro-coin: up for buyers and down for sellers."),
-  elsewhereCents: z
-    .int()
-    .describe("Amounts for households that have their own gateway, and amounts missing from outdated bills."),
-  billRoundingCents: z.int(),
-});
-export type CrossCheck = z.infer<typeof crossCheckView>;
 
 const standing = z.enum(["new", "issued", "outdated"]);
 

@@ -3,7 +3,8 @@
  * unit, and an amount that is owed is positive. Days have the form `2027-01-31`.
  */
 
-import type { CrossCheck, LateEnergy } from "../../api/printed/bills.ts";
+import type { LateEnergy } from "../../api/printed/bills.ts";
+import type { CrossCheck } from "../../api/printed/crossCheck.ts";
 import type { Doubt } from "../../api/printed/doubts.ts";
 import type { SepaOrder, SepaPlanView } from "../../api/printed/sepa.ts";
 import type { Member } from "../../config/stored/communityFile.ts";

@@ -1,6 +1,6 @@
 /** Formats a plan of bills for the terminal. */
 
-import type { CrossCheck } from "../../api/printed/bills.ts";
+import type { CrossCheck } from "../../api/printed/crossCheck.ts";
 import type { BillsPreview } from "../../app/accounts/accountingViews.ts";
 import type { BillsPlan } from "../../app/accounts/bills/billsPlan.ts";
 import { openCents } from "../../app/accounts/document/billDocument.ts";

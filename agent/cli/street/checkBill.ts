@@ -8,12 +8,14 @@ import { isLedgerLine } from "../../app/accounts/bills/lineOrigin.ts";
 import { withRoundingShare } from "../../app/accounts/bills/runRounding.ts";
 import { isOffLedger } from "../../app/accounts/books/reservedTexts.ts";
 import { centsIn } from "../../app/accounts/document/billDocument.ts";
+import { streetMoveText } from "../../app/accounts/history/entryTexts.ts";
 import { localText } from "../../app/accounts/site/siteAccounts.ts";
 import { type PartSums, sumParts } from "../../app/accounts/street/periodCharges.ts";
 import { assertSettled } from "../../app/accounts/street/planStreetBills.ts";
 import { householdOf, type StreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
 import { streetFigures } from "../../app/accounts/street/streetFigures.ts";
 import { billPaymentOf, owedCents, paymentsFrom } from "../../app/accounts/street/streetPayments.ts";
+import { withMoves } from "../../app/accounts/street/tenancies.ts";
 import { TreasuryError } from "../../app/accounts/street/treasuryError.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { FINAL_SETTLEMENT_REVISION } from "../../core/ledger/reports/difference.ts";
@@ -44,7 +46,8 @@ async function check(session: StreetSession, path: string): Promise<void> {
   const own = session.street;
   const bill = billIn(await readInputFile(path, MAX_BILL_BYTES), own);
   if (bill === null) throw new TreasuryError("BILL_DIFFERS", { why: `${path} is not a bill of this street` });
-  const street = { ...own, settings: { ...own.settings, digits: bill.style.digits } };
+  const households = withMoves(own.households, bill.moves ?? [], own.genesis.intervalMs);
+  const street = { ...own, households, settings: { ...own.settings, digits: bill.style.digits } };
   const household = householdOf(street, bill.account);
   const { intervalMs } = street.genesis;
   const period = {
@@ -61,11 +64,12 @@ async function check(session: StreetSession, path: string): Promise<void> {
   const share = [-1, 1].find((cents) => -cents === bill.figures.balanceRoundingCents) ?? 0;
   const differences = sums[0]?.differences ?? 0n;
   const isPlain =
-    hasOnlyOwnPeriod(bill, differences) && !posted.some(({ reason }) => isOffLedger({ text: reason }));
+    hasOnlyOwnPeriod(bill, differences + (sums[0]?.moved ?? 0n)) &&
+    !posted.some(({ reason }) => isOffLedger({ text: reason }));
   const stated = amountsOf(bill, bill, isPlain);
   const differing = sums.flatMap((one) => {
     const { figures, prices } = streetFigures(street, one, posted);
-    const offLedgerMicroCoins = `${-one.differences}`;
+    const offLedgerMicroCoins = `${-one.differences - one.moved}`;
     const shared = withRoundingShare(figures, share);
     const computed = amountsOf({ figures: shared, prices, offLedgerMicroCoins }, bill, isPlain);
     return Object.keys(stated).filter((name) => !isDeepStrictEqual(stated[name], computed[name]));
@@ -95,10 +99,14 @@ function verdictLines(street: StreetAccounts, bill: Bill, differences: bigint): 
     finalSettlement === undefined || finalSettlement.sinceMs >= bill.figures.toMs
       ? "the bill does not include the final settlement, so its late energy has the ledger's prices"
       : `the final settlement (revision ${finalSettlement.revision}) changed the total by ${centsText(street.settings, owedCents(differences, bill.style))}`,
+    ...(bill.moves ?? []).map(
+      (after) =>
+        `the treasurer has entered that ${streetMoveText(street, { kind: "street-move", before: null, after })}`,
+    ),
     ...(offLedger === 0
       ? []
       : [
-          `of this balance, ${centsText(street.settings, offLedger)} comes from ${earlier}fees, adjustments, decisions about doubts or a change of currency, which the ledger does not determine`,
+          `of this balance, ${centsText(street.settings, offLedger)} comes from ${earlier}${bill.moves ? "moves, " : ""}fees, adjustments, decisions about doubts or a change of currency, which the ledger does not determine`,
         ]),
   ];
 }
@@ -166,7 +174,15 @@ function amountsOf(
 function billIn(saved: Uint8Array, { genesis }: StreetAccounts): Bill | null {
   try {
     const bill: Bill = JSON.parse(new TextDecoder().decode(saved));
-    const { figures, style, account, finalSettlement, paymentsSince = [], offLedgerMicroCoins = "0" } = bill;
+    const {
+      figures,
+      style,
+      account,
+      finalSettlement,
+      paymentsSince = [],
+      moves = [],
+      offLedgerMicroCoins = "0",
+    } = bill;
     const amounts = [
       figures.dueMicroCoins,
       offLedgerMicroCoins,
@@ -183,6 +199,7 @@ function billIn(saved: Uint8Array, { genesis }: StreetAccounts): Bill | null {
       ) &&
       (finalSettlement === undefined ||
         (Number.isInteger(finalSettlement.revision) && isBoundary(finalSettlement.sinceMs))) &&
+      moves.every(({ former, next, atMs }) => /^\d+ \d+$/.test(`${former} ${next}`) && isBoundary(atMs)) &&
       Number.isInteger(style.digits) &&
       style.digits >= 0 &&
       style.digits <= MAX_DIGITS;

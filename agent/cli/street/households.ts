@@ -1,13 +1,20 @@
-/** `edso street households` lists the accounts, and `edso street recipient` sets whom their bills are addressed to. */
+/**
+ * `edso street households` lists the accounts, `edso street recipient` sets whom their bills are addressed to, and
+ * `edso street move` sets the day from which a household pays for its home.
+ */
 
 import { Command, Option } from "commander";
+import { EntryError } from "../../app/accounts/entryError.ts";
+import { planStreetMove } from "../../app/accounts/moves/planStreetMove.ts";
 import { planRecipients } from "../../app/accounts/recipients.ts";
 import { householdOf } from "../../app/accounts/street/streetAccounts.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readTenants, type Tenants } from "../../config/stored/tenantsFile.ts";
 import { tenantOptions } from "../accounts/optionValues.ts";
-import { centsText, printLines } from "../accounts/session.ts";
+import { type AccountsFlags, centsText, confirm, printLines } from "../accounts/session.ts";
 import { type StreetSession, withStreetSession } from "../accounts/streetSession.ts";
+import { warnOfDifferences } from "../accounts/warnOfDifferences.ts";
 import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { figureTable } from "../shared/terminal/text.ts";
@@ -17,6 +24,8 @@ type RecipientFlags = GatewayFlags & {
   readonly address?: string;
   readonly forget?: boolean;
 };
+
+type MoveFlags = AccountsFlags & { readonly on: string; readonly after?: string };
 
 export function householdsCommand(dependencies: BaseDependencies): Command {
   return withGateway(new Command("households"))
@@ -43,6 +52,31 @@ export function recipientCommand(dependencies: BaseDependencies): Command {
         changeRecipient(session, typed, flags),
       ),
     );
+}
+
+export function moveCommand(dependencies: BaseDependencies): Command {
+  return withGateway(new Command("move"))
+    .description("enter the day on which a household took over its home")
+    .argument("<household>", "account number or home of the household that moved in")
+    .requiredOption("--on <day>", "first day for which it pays")
+    .option("--after <household>", "account that paid until then (default: the home's previous household)")
+    .option("--yes", "do not ask for confirmation")
+    .action(async (typed: string, flags: MoveFlags) =>
+      withStreetSession(flags, await withVerify(dependencies), (session) => move(session, typed, flags)),
+    );
+}
+
+async function move(session: StreetSession, account: string, flags: MoveFlags): Promise<void> {
+  const typed = { account, day: flags.on, former: flags.after };
+  const { preview, commit } = await planStreetMove(session.street, typed).catch((error: unknown) => {
+    if (!(error instanceof EntryError)) throw error;
+    throw usageError(`${error.detail.why}`, "check --on and --after against `edso street households`");
+  });
+  printLines(session, preview);
+  await confirm(session, "Record this day?");
+  await commit();
+  printLines(session, ["stored; `edso books undo` takes it back"]);
+  await warnOfDifferences(session, flags);
 }
 
 async function list(session: StreetSession): Promise<void> {

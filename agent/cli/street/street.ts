@@ -14,7 +14,7 @@ import { admitCommand } from "./admit.ts";
 import { checkBillCommand } from "./checkBill.ts";
 import { codeCommand } from "./code.ts";
 import { createStreetCommand } from "./create.ts";
-import { householdsCommand, recipientCommand } from "./households.ts";
+import { householdsCommand, moveCommand, recipientCommand } from "./households.ts";
 import { inviteCommand } from "./invite.ts";
 import { joinCommand } from "./join.ts";
 import { joiningCommand } from "./joining.ts";
@@ -38,6 +38,7 @@ export function streetCommand(dependencies: BaseDependencies): Command {
     forgetCommand(dependencies),
     householdsCommand(dependencies),
     recipientCommand(dependencies),
+    moveCommand(dependencies),
     treasurerCommand(dependencies),
     checkBillCommand(dependencies),
     regionCommand(dependencies),

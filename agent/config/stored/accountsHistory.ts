@@ -15,6 +15,7 @@ import {
   stageJson,
 } from "./accountsJsonFile.ts";
 import { bankRow } from "./bankRowsFiles.ts";
+import { streetMove } from "./streetMovesFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 export const HISTORY_DIRECTORY = `${ACCOUNTS_DIRECTORY}/history`;
@@ -64,6 +65,7 @@ const action = z
     }),
     z.object({ kind: z.literal("erasure"), accounts: z.array(z.string()), values: z.array(changedValues) }),
     z.object({ kind: z.literal("flats") }),
+    z.object({ kind: z.literal("street-move"), before: streetMove.nullable(), after: streetMove.nullable() }),
     /** A site's supplier has invoiced the intervals `[from, to)`. */
     z.object({ kind: z.literal("invoice"), from: z.int(), to: z.int() }),
     z.object({ kind: z.enum(["year-closed", "year-opened"]), year: z.int() }),

@@ -45,7 +45,7 @@ const ATTEMPT_BYTES = 16;
 
 /** The changes that can alter the inputs of issued bills. */
 // biome-ignore format: one line
-const BILL_INPUTS: readonly Kind[] = ["details", "recipient", "members", "member-rows", "operator-file", "move", "moves", "undo"];
+const BILL_INPUTS: readonly Kind[] = ["details", "recipient", "members", "member-rows", "operator-file", "move", "moves", "street-move", "undo"];
 
 /** The refusal of a change whose screen the user has left. The present screen shows it. */
 export const lateRefusal = signal<JobRefusal | null>(null);

@@ -58,6 +58,11 @@ export function Move(props: PageData<MoveView>): VNode {
       <p class="quiet">{move.lead(account)}</p>
       <Checklist title={move.out} steps={moveOutSteps(value)} sign={sign} />
       <Checklist title={move.in} steps={moveInSteps(value)} />
+      {value.books.kind === "here" && value.successor?.account && (
+        <p>
+          {move.otherDay} <a href={`#/accounts/moved-in/${value.successor.account}`}>{move.enterDay}</a>
+        </p>
+      )}
     </>
   );
 }

@@ -94,6 +94,7 @@ export const changeRequest = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("member-rows"), form: memberForm }),
   z.object({ kind: z.literal("operator-file"), upload: key, isForced: z.boolean() }),
   z.object({ kind: z.literal("move-out"), account: key }),
+  z.object({ kind: z.literal("street-move"), account: key, former: key, day: text }),
   z.object({ kind: z.literal("sepa"), order: z.enum(["debit", "payout"]), retry: z.boolean().optional() }),
   z.object({
     kind: z.literal("adjustment"),

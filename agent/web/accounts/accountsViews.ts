@@ -99,6 +99,7 @@ export type Previews = {
   readonly move: MovesPreview;
   readonly moves: MovesPreview;
   readonly "move-out": MoveOutPreview;
+  readonly "street-move": readonly string[];
   readonly members: MembersPreview & { readonly report: ColumnReport; readonly notes: readonly string[] };
   readonly "member-rows": MembersPreview & { readonly notes: readonly string[] };
   readonly "operator-file": OperatorImportPreview;

@@ -15,12 +15,12 @@ import { planErasure } from "../../app/accounts/erasure/planErasure.ts";
 import { planUndo, type UndoPlan } from "../../app/accounts/history/planUndo.ts";
 import { parseMoveList } from "../../app/accounts/moves/moveList.ts";
 import { planTenancies } from "../../app/accounts/moves/planMoves.ts";
+import { planStreetMove } from "../../app/accounts/moves/planStreetMove.ts";
 import { typedMove } from "../../app/accounts/moves/typedMove.ts";
 import { planAssignment } from "../../app/accounts/payments/planAssignment.ts";
 import { planPayment, type TypedPayment } from "../../app/accounts/payments/planPayment.ts";
 import { planDetails } from "../../app/accounts/planDetails.ts";
 import { planSepaFile } from "../../app/accounts/sepa/sepaFile.ts";
-import type { OpenAccounts } from "../../app/accounts/site/openAccounts.ts";
 import type { LocalPlan, Plan } from "../../app/plan.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
 import { hashOf } from "../../core/hash.ts";
@@ -36,7 +36,10 @@ import type { AnyPlan, ChangeSources, PlannedChange } from "./plannedChange.ts";
 import { planRecipient } from "./planRecipient.ts";
 
 type Correction = Extract<ChangeRequest, { kind: "undo" | "assign" | "cash" }>;
-type NeedsPassword = Extract<ChangeRequest, { kind: "details" | "year-end" | "erase" | "delete-accounts" }>;
+type NeedsPassword = Extract<
+  ChangeRequest,
+  { kind: "details" | "street-move" | "year-end" | "erase" | "delete-accounts" }
+>;
 
 /**
  * Plans a change without making it.
@@ -60,9 +63,7 @@ export async function planChange(
       return reviewed(await planPayment(accounting, typedPayment(accounting, change)));
     case "move":
     case "moves":
-      return accounting.kind === "site"
-        ? reviewed(await movesPlan(accounting.site, change, sources))
-        : notOffered();
+      return reviewed(await movesPlan(accounting, change, sources));
     case "move-out":
       return reviewed(await moveOutPlan(accounting, change.account));
     case "members":
@@ -82,6 +83,7 @@ export async function planChange(
     case "recipient":
       return reviewed(await planRecipient(accounting, change), false);
     case "details":
+    case "street-move":
     case "year-end":
     case "erase":
     case "delete-accounts":
@@ -178,6 +180,8 @@ async function passwordPlan(accounting: Accounting, change: NeedsPassword): Prom
   switch (change.kind) {
     case "details":
       return { ...(await planDetails(accounting, change.details)), preview: null };
+    case "street-move":
+      return accounting.kind === "street" ? planStreetMove(accounting.street, change) : notOffered();
     case "year-end":
       return planYearEnd(accounting, change.year);
     case "erase":
@@ -246,10 +250,11 @@ function typedDays(typed: Readonly<Record<"firstDay" | "lastDay", string>>): Day
 }
 
 async function movesPlan(
-  site: OpenAccounts,
+  accounting: Accounting,
   change: Extract<ChangeRequest, { kind: "move" | "moves" }>,
   sources: ChangeSources,
 ): Promise<Plan<MovesPreview>> {
+  const site = accounting.kind === "site" ? accounting.site : notOffered();
   const listIn = async ({ upload, dates, encoding }: Extract<ChangeRequest, { kind: "moves" }>) => {
     const [{ name, bytes }] = sources.upload(upload);
     return parseMoveList(site, name, await listAsCsv(name, bytes, { encoding }), dates);

@@ -3,7 +3,8 @@
 import type { DisconnectionView } from "../../api/disconnections.ts";
 import type { ForecastView } from "../../api/household/forecast.ts";
 import type { DayPricesView, NowView } from "../../api/household/now.ts";
-import type { Bill, CrossCheck, Figures } from "../../api/printed/bills.ts";
+import type { Bill, Figures } from "../../api/printed/bills.ts";
+import type { CrossCheck } from "../../api/printed/crossCheck.ts";
 import type { SiteAccountsView } from "../../api/printed/siteAccounts.ts";
 import type { IntervalRow } from "../../app/statements/intervalRow.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";

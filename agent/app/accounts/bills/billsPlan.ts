@@ -1,7 +1,8 @@
 /** What the plans for the bills of a site and of a street have in common. */
 
 import type { TransactionView } from "../../../api/governance.ts";
-import type { BillsView, CrossCheck, Figures } from "../../../api/printed/bills.ts";
+import type { BillsView, Figures } from "../../../api/printed/bills.ts";
+import type { CrossCheck } from "../../../api/printed/crossCheck.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import { type BillSettings, missingSettings } from "../../../config/policy/billSettings.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";

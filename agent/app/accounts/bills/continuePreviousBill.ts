@@ -23,6 +23,8 @@ export type ChainSource = BillInputs &
   Pick<Calendar, "currencies"> & {
     /** Returns the times before an interval that are billed from another source, or not at all. */
     excludedBefore?(interval: number): readonly Period[];
+    /** Returns the times for which an account has held a flat, or a home in which a move has a day. */
+    staysOf?(account: string): readonly Period[];
   };
 
 export type ChainDrafts = {
@@ -73,11 +75,12 @@ export async function continuePreviousBill(part: Part, unchained: Bill, pass: Ch
   ];
 
   // Without a ledger, no balance shows whether the time has charges.
-  // Nor does the ledger's balance show a former member's differences, which a run for that time would have billed.
+  // Nor does the ledger's balance show a former member's differences, which a run for that time would have billed, or its moves.
   const mayHaveDifferences =
     previous?.finalSettlement?.isProvisional && source.issued.within(gap).length === 0;
+  const mayHaveMoved = draft.moves && source.staysOf?.(account).some(({ to }) => to > gap.from);
   const mayHaveCharges =
-    before && (!draft.ledger || before.rest !== 0n || fee.length > 0 || mayHaveDifferences);
+    before && (!draft.ledger || before.rest !== 0n || fee.length > 0 || mayHaveDifferences || mayHaveMoved);
   // Before an account's first bill, only the time since the last excluded one is added.
   const leftOut = without(gap, excluded).filter(
     ({ from, to }) => from >= source.since && (previous || to === gap.to),

@@ -128,6 +128,8 @@ function isStillRight(kept: Bill, draft: Bill, { directsPayments }: BillCircumst
 function isWorthBilling(bill: Bill, isFollowed: boolean): boolean {
   const { figures, isStreet, ledger, converted } = bill;
   const { lines, payments, stays, meters, dueCents } = figures;
+  // Without a bill, the ledger's charges for the time after a move would stay with the household.
+  if (bill.movedMicroCoins !== undefined) return true;
   if (isFollowed) return meters.length > 0 || lines.some(({ forBill }) => forBill === undefined);
   // In a community, only a changed opening balance is listed as a transfer.
   if (bill.hasOpeningBalance || (bill.operator && payments.some(({ kind }) => kind === "transfer")))

@@ -6,7 +6,8 @@
  * @source docs/guides/accounts-commands.md, "Issue a site's bills"
  */
 
-import type { CrossCheck, Figures } from "../../../api/printed/bills.ts";
+import type { Figures } from "../../../api/printed/bills.ts";
+import type { CrossCheck } from "../../../api/printed/crossCheck.ts";
 import { totalOf } from "../../../base/totalOf.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { addTo, greatest } from "../../../core/integers.ts";

@@ -86,7 +86,8 @@ export async function lateChanges(
     const isCompared = !isExplained() || earlier.toCompare.has(bill.number);
     const lacking = isCompared ? await earlier.lacking(bill, bills) : [];
     lines.unshift(...lacking);
-    rest -= amountOf(lacking.flatMap(({ line }) => (isOwnLine(line) ? [] : line)));
+    // What a street's bills lack comes from their moves and settings, which its ledger's balance does not show.
+    if (!draft.isStreet) rest -= amountOf(lacking.flatMap(({ line }) => (isOwnLine(line) ? [] : line)));
     if (!continues(bill, bills[at - 1])) break;
   }
   return { movements, lines, rest: draft.ledger && !draft.followsCommunity ? rest : 0n };

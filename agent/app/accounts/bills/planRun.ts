@@ -69,8 +69,6 @@ export type BillSource<Drafted extends Drafts> = ChainSource & {
   readonly lastNumber: number;
   /** True if recipients are asked to pay all that is open to the IBAN on their newest bill. */
   readonly paysToNewestBill?: boolean;
-  /** Returns the times for which an account has held a flat, on a ledger whose past can change. */
-  staysOf?(account: string): readonly Period[];
   /** The periods before the requested one that the run also bills. */
   readonly earlier?: readonly Period[];
   /** @param compared the parts of the earlier bills that `redraft` will be asked for */

@@ -15,6 +15,7 @@ import { amountText, signedAmountText } from "../books/reviewAdvice.ts";
 import { decisionTexts } from "../doubts/planDecision.ts";
 import type { Holder } from "../moves/moveHistory.ts";
 import { localText, pointName } from "../site/siteAccounts.ts";
+import type { StreetAccounts } from "../street/streetAccounts.ts";
 import { settingChangeTexts, valueChangeTexts } from "./valueTexts.ts";
 
 type Unit = Pick<BillSettings, "digits">;
@@ -31,6 +32,8 @@ export function actionText(action: Action, numbering: Numbering): string {
       return msg`erased details of account ${action.accounts.join(", ")}`;
     case "flats":
       return msg`imported the names of the flats`;
+    case "street-move":
+      return msg`recorded or changed moves`;
     case "invoice":
       return msg`entered the supplier's invoice`;
     case "year-closed":
@@ -69,6 +72,8 @@ export async function detailTexts(accounting: Accounting, action: Action): Promi
   const { dataDirectory, settings } = accounting;
   if (action.kind === "recipients")
     return [...moveTexts(accounting, action.moved), ...action.values.flatMap(valueChangeTexts)];
+  if (action.kind === "street-move" && accounting.kind === "street")
+    return [streetMoveText(accounting.street, action)];
   if (action.kind === "erasure") return action.values.flatMap(valueChangeTexts);
   if (action.kind === "settings") return action.values.flatMap(settingChangeTexts);
   if (action.kind === "reversal") return reversalLines(action, settings);
@@ -91,6 +96,27 @@ export function moveTexts(accounting: Accounting, moved: RecordedMoves | undefin
     const place = msg`${pointName(siteAccounts, point as MemberId)} on ${localText(siteAccounts, from)}`;
     return msg`${place}: from ${holderText(before)} to ${holderText(after)}`;
   });
+}
+
+export function streetMoveText(
+  street: StreetAccounts,
+  { before, after }: Extract<Action, { kind: "street-move" }>,
+): string {
+  if (after === null)
+    return msg`account ${before?.next ?? ""} pays for the home from the start of its membership`;
+  const day = localText(street, after.atMs / street.genesis.intervalMs);
+  return msg`account ${after.next} pays for the home from ${day}, and account ${after.former} until then`;
+}
+
+/** Words what a move posts to an account. A credit is positive. */
+export function transferText(
+  { account, amount }: { readonly account: string; readonly amount: bigint },
+  unit: Unit,
+): string {
+  const size = amountText(centsOf(amount, unit), unit);
+  return amount > 0n
+    ? msg`account ${account} is credited ${size}`
+    : msg`account ${account} is charged ${size}`;
 }
 
 function holderText(holder: Holder): string {

@@ -26,6 +26,7 @@ import { commitAdjustment } from "../books/planAdjustment.ts";
 import { planReopening } from "../books/planYearEnd.ts";
 import { isOffLedger } from "../books/reservedTexts.ts";
 import { planUndoneDecision } from "../doubts/planDecision.ts";
+import { planFormerMove } from "../moves/planStreetMove.ts";
 import { planFormerDetails } from "../planDetails.ts";
 import { adjustmentText } from "./entryTexts.ts";
 import { notUndone } from "./historyError.ts";
@@ -92,6 +93,9 @@ async function undoEntry(accounting: Accounting, { number, action }: HistoryEntr
       return undoRecipients(accounting, action, number);
     case "settings":
       return local(await planFormerDetails(accounting, action, number));
+    case "street-move":
+      if (accounting.kind !== "street") throw notUndone(msg`the day of this move has changed since`);
+      return local(await planFormerMove(accounting.street, action, number));
     case "adjustment":
       return local(await undoAdjustment(accounting, action.number, number));
     case "decision":

@@ -9,15 +9,13 @@ import type { MemberId } from "../../../core/membership/address.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
 import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
-import { centsOf } from "../bills/figures.ts";
-import { amountText } from "../books/reviewAdvice.ts";
 import { areOnLedger, type MoveChange, readMoveHistory } from "../moves/moveHistory.ts";
 import { backdatedPostings } from "../moves/movePreview.ts";
 import { planMoveChanges } from "../moves/planMoves.ts";
 import { newTenantCode, planRecipients, type RecipientChange } from "../recipients.ts";
 import { planSteps, type StepsPlan } from "../site/openAccounts.ts";
 import { ALL_TIME, localText, pointName, staysIn, withSteps } from "../site/siteAccounts.ts";
-import { moveTexts } from "./entryTexts.ts";
+import { moveTexts, transferText } from "./entryTexts.ts";
 import { notUndone } from "./historyError.ts";
 import { valueChangeTexts } from "./valueTexts.ts";
 
@@ -85,12 +83,7 @@ function nameTexts({ tenants }: Accounting, changes: readonly MoveChange[]): rea
 }
 
 function backdatedTexts(steps: readonly AccountStep[], settings: BillSettings): readonly string[] {
-  return backdatedPostings(steps).map(({ account, amount }) => {
-    const text = amountText(centsOf(amount, settings), settings);
-    return amount > 0n
-      ? msg`account ${account} is credited ${text}`
-      : msg`account ${account} is charged ${text}`;
-  });
+  return backdatedPostings(steps).map((posting) => transferText(posting, settings));
 }
 
 /** Details that have changed again stay, and so do the first ones of an account that is still in use. */

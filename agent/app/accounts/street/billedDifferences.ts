@@ -10,12 +10,14 @@ import { FINAL_SETTLEMENT_REVISION, type LateSpan } from "../../../core/ledger/r
 import { changeOf } from "../../../core/ledger/reports/statementLine.ts";
 import { oldestOpen } from "../../../core/metering/coverage.ts";
 import { laterInterval } from "../../../core/metering/interval.ts";
+import { intervalIndex } from "../../../core/units.ts";
 import { readBlocks } from "../../ledger/reader/blocks.ts";
 import { lateEntriesIn } from "../lateEntries.ts";
 import { mayHaveLateEnergy } from "../lateExcess.ts";
 import { billedBlocks } from "./billedBlocks.ts";
-import type { PartSums } from "./periodCharges.ts";
+import { type BillPart, type PartSums, sumParts } from "./periodCharges.ts";
 import { openingState, type ReadAccounts } from "./streetAccounts.ts";
+import { bearsDifference, movesBefore } from "./tenancies.ts";
 
 /**
  * Adds the differences of the time before an account's first bill, which the ledger's opening balance lacks. The bill
@@ -42,6 +44,7 @@ export async function addOpeningDifferences(
   const startOf = ({ since, part }: PartSums) =>
     Math.max(since, part.household.from, ledger.base.nextInterval);
   const unread = first.filter((own) => !own.part.kept && startOf(own) < own.part.from);
+  for (const own of first.filter(({ part }) => !part.kept)) add(own, await movedBefore(street, own.part));
   if (unread.length === 0) return;
   const state = await openingState(ledger, Math.min(...unread.map(startOf)));
   if (!mayHaveLateEnergy(state, ledger.head)) return;
@@ -49,10 +52,19 @@ export async function addOpeningDifferences(
   const blocks = await billedBlocks(street);
   for await (const { final } of blocks.after(state, Math.max(...unread.map(({ part }) => part.from))))
     for (const difference of final?.differences ?? []) {
-      const { member, booked } = difference;
-      for (const own of unread.filter(({ part }) => part.household.keys.has(member)))
+      const { booked } = difference;
+      for (const own of unread.filter(({ part }) => bearsDifference(part.household, difference)))
         if (own.since <= booked && booked < own.part.from) add(own, changeOf(difference));
     }
+}
+
+/** Returns what dated moves add to the ledger's balance before a part. */
+async function movedBefore(street: ReadAccounts, { household, from: to }: BillPart): Promise<bigint> {
+  const since = Math.min(to, ...(household.tenancy?.moves.map((one) => one.since) ?? []));
+  const period = { from: intervalIndex(Math.max(since, street.ledger.base.nextInterval)), to };
+  return period.from < to
+    ? ((await sumParts(street, period, [{ ...period, household }])).sums[0]?.moved ?? 0n)
+    : 0n;
 }
 
 /** Returns {@link pendingAt} for the end of each part. */
@@ -82,7 +94,8 @@ async function pendingAt(street: ReadAccounts, interval: number): Promise<readon
 }
 
 /**
- * Returns the fields with which a draft records its settlement. The correction of an earlier release's bill has none.
+ * Returns the fields with which a draft records its settlement and its moves. The correction of an earlier release's
+ * bill has no final settlement.
  *
  * @param pending see {@link pendingAt}
  */
@@ -90,13 +103,19 @@ export function settlementFields(
   { genesis }: ReadAccounts,
   sums: PartSums,
   pending: readonly LateSpan[],
-): Pick<Bill, "finalSettlement" | "offLedgerMicroCoins"> {
-  const { part, since, differences, causes, estimatedWh, openingDifferences } = sums;
-  if (!Number.isFinite(since)) return {};
+): Pick<Bill, "finalSettlement" | "offLedgerMicroCoins" | "moves" | "movedMicroCoins"> {
+  const { part, since, differences, causes, estimatedWh, openingDifferences, moved } = sums;
+  const moves = movesBefore(part.household, part.to);
+  const unposted = openingDifferences + differences + moved;
+  const offLedger = {
+    ...(moves.length > 0 && { moves: [...moves] }),
+    ...(moved !== 0n && { movedMicroCoins: `${-moved}` }),
+    ...(unposted !== 0n && { offLedgerMicroCoins: `${-unposted}` }),
+  };
+  if (!Number.isFinite(since)) return offLedger;
 
   const neighbours = causes.get("neighbour-reading") ?? 0n;
   const hasOwn = [...causes.keys()].some((cause) => cause !== "neighbour-reading");
-  const unposted = openingDifferences + differences;
 
   const end = Math.min(part.to, part.household.to ?? part.to);
   const isProvisional = pending.some(({ from, to }) => from < end && to >= part.from);
@@ -113,6 +132,6 @@ export function settlementFields(
       ...(sums.unchecked.length > 0 && { isIncomplete: true }),
       ...(isProvisional && { isProvisional: true }),
     },
-    ...(unposted !== 0n && { offLedgerMicroCoins: `${-unposted}` }),
+    ...offLedger,
   };
 }

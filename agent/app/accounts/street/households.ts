@@ -5,6 +5,7 @@
  * @source docs/reference/bills.md, "Accounts"
  */
 
+import type { StreetMove } from "../../../config/stored/streetMovesFile.ts";
 import { readRosterHistoryEntry } from "../../../core/ledger/chain/rosterHistoryEntry.ts";
 import {
   openStreetHistory,
@@ -42,6 +43,21 @@ export type Household = {
   /** Like `from`, but for the end. It is null for a member, and for a household that a recovery removed. */
   readonly to: number | null;
   readonly hasLeft: boolean;
+  /** Present if a move in its home has a day. That day then is its `from` or its `to`. */
+  readonly tenancy?: Tenancy;
+};
+
+/** What the dated moves of its home make a household pay for. */
+type Tenancy = {
+  /** It pays for the home's energy of the intervals `[from, to)`. An end without a dated move is infinite. */
+  readonly from: number;
+  readonly to: number;
+  /** The keys of the home's other households. */
+  readonly otherKeys: ReadonlySet<MemberId>;
+  /** All dated moves of the home, each with the first interval that it changes. */
+  readonly moves: readonly { readonly move: StreetMove; readonly since: number }[];
+  /** The household as the ledger has it. */
+  readonly undated: Household;
 };
 
 type Membership = { readonly keys: MemberId[]; readonly from: number; to: number | null };

@@ -29,7 +29,8 @@ import { localText } from "../site/siteAccounts.ts";
 import { type Sum, soldPartOf } from "../site/tally.ts";
 import { billedBlocks } from "./billedBlocks.ts";
 import type { Household } from "./households.ts";
-import { openingState, type StreetAccounts } from "./streetAccounts.ts";
+import { openingState, type ReadAccounts } from "./streetAccounts.ts";
+import { bearsDifference, paysFor } from "./tenancies.ts";
 
 /** The time for which one household gets one bill. `kept` is the bill that was issued for it. */
 export type BillPart = Period & { readonly household: Household; readonly kept?: Bill | null };
@@ -42,14 +43,16 @@ export type PartSums = {
   readonly part: BillPart;
   /** The ledger's balance, plus `openingDifferences`. */
   opening: bigint;
-  /** The ledger's balance, plus `openingDifferences` and `differences`. */
+  /** The ledger's balance, plus `openingDifferences`, `differences` and `moved`. */
   closing: bigint;
   /** The first interval whose differences count. It is infinite for a bill without the final settlement. */
   readonly since: number;
   /** The sum of the part's differences, and its shares by cause. */
   differences: bigint;
   readonly causes: Map<DifferenceCause, bigint>;
-  /** The differences before an account's first bill. */
+  /** What dated moves add to the ledger's balance in the part. */
+  moved: bigint;
+  /** The differences before an account's first bill, and what dated moves add to the ledger's balance until then. */
   openingDifferences: bigint;
   estimatedWh: bigint;
   /** The late energy of any member that this gateway cannot settle finally. */
@@ -84,7 +87,7 @@ const CHARGE_OF_LINE: Partial<Record<LineKind, Charge["kind"]>> = {
  * @throws BillingError `BOOKS_GONE`, `BOOKS_UNREADABLE`
  */
 export async function sumParts(
-  street: StreetAccounts,
+  street: ReadAccounts,
   period: Period,
   parts: readonly BillPart[],
 ): Promise<{ readonly sums: readonly PartSums[]; readonly dues: Dues; readonly streetDifferences: bigint }> {
@@ -115,12 +118,12 @@ export async function sumParts(
 }
 
 /** Returns true if this gateway has the blocks from an interval on. */
-export function isHeld({ ledger: { base } }: StreetAccounts, from: number): boolean {
+export function isHeld({ ledger: { base } }: ReadAccounts, from: number): boolean {
   return base.height === 0 || from >= base.nextInterval;
 }
 
 function emptySums(
-  { time, genesis }: StreetAccounts,
+  { time, genesis }: ReadAccounts,
   part: BillPart,
   balance: bigint,
   since: number,
@@ -135,6 +138,7 @@ function emptySums(
     since,
     differences: 0n,
     causes: new Map(),
+    moved: 0n,
     openingDifferences: 0n,
     estimatedWh: 0n,
     unchecked: [],
@@ -151,13 +155,15 @@ function isCounted({ from, to }: Period, since: number, booked: number): boolean
 
 function addBlock(sums: PartSums, block: FinalBlock): void {
   const { part, since } = sums;
-  const { keys } = part.household;
+  const { household } = part;
+  const { keys, tenancy } = household;
   for (const line of statementLines(block, keys)) addLedgerLine(sums, line, block);
+  for (const line of tenancy ? statementLines(block, tenancy.otherKeys) : []) addOtherLine(sums, line, block);
 
   if (block.final === undefined) return;
   if (isCounted(part, since, block.header.from)) sums.unchecked.push(...block.final.unchecked);
   for (const difference of block.final.differences)
-    if (keys.has(difference.member) && isCounted(part, since, difference.booked))
+    if (bearsDifference(household, difference) && isCounted(part, since, difference.booked))
       addDifference(sums, difference);
 }
 
@@ -169,6 +175,31 @@ function addLedgerLine(sums: PartSums, line: StatementLine, block: FinalBlock): 
     return;
   }
 
+  if (paysFor(sums.part.household, line.interval)) addEnergy(sums, line, block);
+  else if (line.kind in CHARGE_OF_LINE) addMoved(sums, -changeOf(line));
+}
+
+/** Adds a line that the ledger has posted to another household of the home. Payments stay with who made them. */
+function addOtherLine(sums: PartSums, line: StatementLine, block: FinalBlock): void {
+  const { part } = sums;
+  if (
+    !(
+      line.kind in CHARGE_OF_LINE &&
+      isCounted(part, 0, line.booked) &&
+      paysFor(part.household, line.interval)
+    )
+  )
+    return;
+  addMoved(sums, changeOf(line));
+  addEnergy(sums, line, block);
+}
+
+function addMoved(sums: PartSums, amount: bigint): void {
+  sums.closing += amount;
+  sums.moved += amount;
+}
+
+function addEnergy(sums: PartSums, line: StatementLine, block: FinalBlock): void {
   const late = line.kind === "correction" ? lateEntryAt(block, line.ref) : null;
   const sold = late && soldPartOf(late.correction);
 

@@ -5,6 +5,7 @@
  */
 
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import type { Bill } from "../../../api/printed/bills.ts";
 import { groupsOf } from "../../../base/groupsOf.ts";
 import { totalOf } from "../../../base/totalOf.ts";
@@ -29,7 +30,7 @@ import { roundingShareOf, withRoundingShare } from "../bills/runRounding.ts";
 import { byAccount } from "../books/accountRecords.ts";
 import { taxedAdjustments } from "../books/adjustmentTax.ts";
 import { streetFindings } from "../doubts/streetFindings.ts";
-import { localText } from "../site/siteAccounts.ts";
+import { ALL_TIME, localText } from "../site/siteAccounts.ts";
 import { addOpeningDifferences, pendingByEnd } from "./billedDifferences.ts";
 import { assertBillable } from "./billedSharing.ts";
 import { streetDrafter } from "./draftStreetBill.ts";
@@ -40,6 +41,7 @@ import { streetRedrafter } from "./redraftStreetBills.ts";
 import { householdOf, type StreetAccounts } from "./streetAccounts.ts";
 import { movementOf, owedCents, roundOwed, type StreetPayment } from "./streetPayments.ts";
 import { type StreetPeriod, streetRoundingShares } from "./streetRounding.ts";
+import { billsWithOtherMoves, hasOtherMoves } from "./tenancies.ts";
 
 export type StreetDrafts = Drafts & {
   /**
@@ -78,6 +80,10 @@ export async function planStreetBills(
     ...(await streetInputs(street, issued)),
     lastNumber: issued.entries.length,
     paysToNewestBill: true,
+    staysOf: (account: string) => {
+      const { from, to, tenancy } = householdOf(street, account);
+      return tenancy ? [{ from: intervalIndex(from), to: intervalIndex(to ?? ALL_TIME.to) }] : [];
+    },
     currencies: await currenciesOf(ledger),
     excludedBefore: (interval: number) => excluded.filter(({ to }) => to <= interval),
     draft: (parts: readonly Part[], period: Period, compared: readonly Part[]) =>
@@ -105,8 +111,10 @@ export async function streetDifferences(
   const inputs = await streetInputs(street, issued);
   const redraft = async (parts: readonly Part[]) =>
     parts.map((await streetRedrafter(street, parts, inputs.bankDetails)).redraft);
+  const mayHaveChanged = ({ kept, account, to }: Part) =>
+    kept !== null && hasOtherMoves(kept, householdOf(street, account), to);
   const accounts = street.households.map(({ account }) => account);
-  return findDifferences({ ...inputs, redraft }, accounts, reach);
+  return findDifferences({ ...inputs, redraft, mayHaveChanged }, accounts, reach);
 }
 
 async function streetInputs(street: StreetAccounts, issued: IssuedSeries) {
@@ -118,6 +126,8 @@ async function streetInputs(street: StreetAccounts, issued: IssuedSeries) {
     adjustments: await taxedAdjustments(modules.dataDirectory, settings),
     bankDetails: await readBankDetails(modules.dataDirectory),
     since: ledger.base.height === 0 ? 0 : ledger.base.nextInterval,
+    changedBefore: (account: string, before: number) =>
+      billsWithOtherMoves(issued, householdOf(street, account), before),
   };
 }
 
@@ -231,7 +241,8 @@ async function sumPeriod(
 function withShare(draft: Bill, kept: Bill | null, shares: Map<string, number>): Bill {
   const { account, figures } = draft;
   // A home can be renamed with a new key, which does not make its earlier bills wrong.
-  const named = { ...figures, stays: kept?.figures.stays ?? figures.stays };
+  const hasSameMoves = kept !== null && isDeepStrictEqual(kept.moves, draft.moves);
+  const named = { ...figures, stays: hasSameMoves ? kept.figures.stays : figures.stays };
   if (figures.lines.length === 0) return { ...draft, figures: named };
   const cents = kept === null ? (shares.get(account) ?? 0) : roundingShareOf(kept.figures);
   if (kept === null) shares.delete(account);

@@ -1,4 +1,4 @@
-/** Computes a street's issued bills again. Its ledger's past never changes, so only their tax and their fee can. */
+/** Computes a street's issued bills again. Its ledger's past never changes, so only their tax, their fee and their moves can. */
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { groupsOf } from "../../../base/groupsOf.ts";
@@ -11,6 +11,7 @@ import { taxDetailsOf } from "../bills/taxDetails.ts";
 import { isHeld, sumParts } from "./periodCharges.ts";
 import { householdOf, type StreetAccounts } from "./streetAccounts.ts";
 import { streetFigures } from "./streetFigures.ts";
+import { hasOtherMoves } from "./tenancies.ts";
 
 export type StreetRedrafter = {
   /** Gives the draft of a whole part the lines of its pieces. */
@@ -19,14 +20,18 @@ export type StreetRedrafter = {
   redraft(part: Part): Bill | null;
 };
 
-/** Reads only the blocks of those parts that a dated change divides. */
+/** Reads only the blocks of those parts that a dated change divides, or whose moves have changed. */
 export async function streetRedrafter(
   street: StreetAccounts,
   parts: readonly Part[],
   bankDetails: BankDetailsByAccount,
 ): Promise<StreetRedrafter> {
   const keyOf = ({ account, from, to }: Part) => `${account} ${from} ${to}`;
-  const pieces = parts.flatMap((part) => (isHeld(street, part.from) && part.pieces) || []);
+  const isMoved = ({ kept, account, to }: Part) =>
+    kept !== null && hasOtherMoves(kept, householdOf(street, account), to);
+  const pieces = parts
+    .filter((part) => isHeld(street, part.from))
+    .flatMap((part) => [...(part.pieces ?? []), ...(isMoved(part) ? [part] : [])]);
   const charges = new Map<string, ReturnType<typeof streetFigures>>();
   for (const same of groupsOf(pieces, ({ from, to }) => `${from} ${to}`)) {
     const held = same.map((piece) => ({ ...piece, household: householdOf(street, piece.account) }));
@@ -46,8 +51,9 @@ export async function streetRedrafter(
     });
   const redraft = (part: Part) => {
     const { kept } = part;
-    if (kept === null || part.hasInferredTerms || !isHeld(street, part.from)) return null;
-    return divided(part, (whole) => taxedAgain(kept, whole, bankDetails));
+    if (kept === null || (part.hasInferredTerms && !isMoved(part)) || !isHeld(street, part.from)) return null;
+    const today = { ...kept, ...(isMoved(part) && charges.get(keyOf(part))) };
+    return divided(part, (whole) => taxedAgain(today, whole, bankDetails));
   };
   return { divided, redraft };
 }

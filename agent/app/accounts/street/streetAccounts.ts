@@ -5,6 +5,7 @@ import { type BillSettings, readBillSettings } from "../../../config/policy/bill
 import type { Environment } from "../../../config/settings/environment.ts";
 import { type AccountsStore, openAccountsStore } from "../../../config/stored/accountsStore.ts";
 import { readIssuedBills } from "../../../config/stored/issuedBillsFiles.ts";
+import { readStreetMoves } from "../../../config/stored/streetMovesFile.ts";
 import { readTenants, type Tenants } from "../../../config/stored/tenantsFile.ts";
 import { householdBalance } from "../../../core/ledger/reports/archive.ts";
 import { bookedPostings } from "../../../core/ledger/reports/coinLines.ts";
@@ -24,6 +25,7 @@ import { BillingError } from "../billingError.ts";
 import { billingLedger } from "../billingLedger.ts";
 import { tariffInForce } from "../bills/currencies.ts";
 import { type Household, readHouseholds } from "./households.ts";
+import { withMoves } from "./tenancies.ts";
 
 /** The gateway on which a treasurer works. */
 export type StreetModules = {
@@ -103,7 +105,11 @@ export async function readSettledAccounts(modules: ReadAccounts["modules"]): Pro
     ledger,
     genesis: context.genesis,
     state,
-    households: await readHouseholds(modules.ledger, context, state),
+    households: withMoves(
+      await readHouseholds(modules.ledger, context, state),
+      await readStreetMoves(dataDirectory),
+      context.genesis.intervalMs,
+    ),
     ...queueAfter(state, []),
     refused: [],
     settings,

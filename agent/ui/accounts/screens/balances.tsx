@@ -35,6 +35,7 @@ import { MemberForm } from "./memberForm.tsx";
 import { MemberList } from "./members.tsx";
 import { MoveForm, MoveList } from "./moves.tsx";
 import { Person } from "./person.tsx";
+import { formerAccounts, StreetMove } from "./streetMove.tsx";
 import { YearEnd } from "./yearEnd.tsx";
 
 /** `balances/ACCOUNT` shows an account's bills and payments, and `people/ACCOUNT` its details. */
@@ -50,8 +51,9 @@ export function Balances({ accounts, item }: ScreenProps): VNode {
   if (routeParts()[1] === "member" && kind === "community") return <MemberForm own={own} />;
   if (own === undefined) return <AllBalances accounts={accounts} />;
   if (routeParts()[1] === "erase") return <Erase account={own.account} />;
+  if (routeParts()[1] === "moved-in") return <StreetMove accounts={accounts} own={own} />;
   return routeParts()[1] === "people" ? (
-    <Person {...own} kind={kind} />
+    <Person {...own} kind={kind} hasPredecessor={formerAccounts({ accounts, own }).length > 0} />
   ) : (
     <Items accounts={accounts} item={item} />
   );

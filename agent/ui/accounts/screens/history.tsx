@@ -13,7 +13,7 @@ import { instantText, t } from "../messages.ts";
 
 type Entry = HistoryView["entries"][number];
 type CorrectionProps = {
-  readonly open: OpenReview<"undo" | "assign" | "cash" | "year-end">;
+  readonly open: OpenReview<"undo" | "assign" | "cash" | "year-end" | "street-move">;
   readonly text: string;
   onDone(): unknown;
   onBack?(): void;

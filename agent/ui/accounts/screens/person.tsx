@@ -11,7 +11,9 @@ import { Head } from "../components.tsx";
 import { changedOf, DetailsForm, useChangeFields } from "../forms.tsx";
 import { accountText, dayText, staysText, t } from "../messages.ts";
 
-export function Person({ kind, ...own }: AccountState & Pick<AccountsState, "kind">): VNode {
+type PersonProps = AccountState & Pick<AccountsState, "kind"> & { readonly hasPredecessor: boolean };
+
+export function Person({ kind, hasPredecessor, ...own }: PersonProps): VNode {
   const { labels, hints } = t.people;
   const { values, bind, reset } = useChangeFields(own.recipient);
   const changed = changedOf(values, own.recipient);
@@ -37,6 +39,9 @@ export function Person({ kind, ...own }: AccountState & Pick<AccountsState, "kin
           <LinkButton href={`#/accounts/member/${own.account}`} text={t.community.form.change} />
         )}
         {hasLeft && <LinkButton href={`#/accounts/erase/${own.account}`} text={t.erasure.erase} />}
+        {hasPredecessor && (
+          <LinkButton href={`#/accounts/moved-in/${own.account}`} text={t.streetMove.open} />
+        )}
         {canMoveOut && <LinkButton href={`#/admin/move/${own.account}`} text={t.people.moveOut} />}
       </Head>
       <p class="quiet">{staysText(own)}</p>

@@ -70,6 +70,7 @@ export const deRefusals: typeof enRefusals = {
     flat: "Wählen Sie eine Wohnung.",
     account: "Prüfen Sie das Konto.",
     day: "Prüfen Sie den Tag.",
+    former: "Prüfen Sie den vorherigen Haushalt.",
     date: "Prüfen Sie das Datum.",
     register: "Geben Sie den Zählerstand in kWh ein.",
     amount:

@@ -1,4 +1,4 @@
-/** The German texts of the billing details. */
+/** The German texts of the billing details, and of the day of a street's move. */
 import type { enSettings } from "./enSettings.ts";
 
 export const deSettings: typeof enSettings = {
@@ -89,5 +89,12 @@ export const deSettings: typeof enSettings = {
       accountHolder: "Nur wenn er vom Aussteller abweicht",
       creditorId: "Nur für Lastschriften",
     },
+  },
+  streetMove: {
+    open: "Tag des Umzugs",
+    title: (account) => `Tag des Einzugs von ${account}`,
+    text: "Geben Sie den Tag an, wenn die Mitgliedschaft früher oder später gewechselt hat als die Haushalte. Die Rechnungen berechnen dann jedem Haushalt seine eigenen Tage.",
+    former: "Vorheriger Haushalt",
+    day: "Erster Tag des neuen Haushalts",
   },
 };

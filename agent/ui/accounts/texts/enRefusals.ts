@@ -72,6 +72,7 @@ export const enRefusals = {
     flat: "Choose a flat.",
     account: "Check the account.",
     day: "Check the day.",
+    former: "Check the previous household.",
     date: "Check the date.",
     register: "Enter the meter reading in kWh.",
     amount: "Enter an amount above zero, such as 31.20 or 1200. An amount such as 1.200 is ambiguous.",

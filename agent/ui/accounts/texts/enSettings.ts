@@ -1,4 +1,4 @@
-/** The English texts of the billing details. */
+/** The English texts of the billing details, and of the day of a street's move. */
 
 export const enSettings = {
   payee: {
@@ -87,5 +87,12 @@ export const enSettings = {
       accountHolder: "Only if it differs from the issuer",
       creditorId: "Only for direct debits",
     } as Readonly<Partial<Record<string, string>>>,
+  },
+  streetMove: {
+    open: "Day of the move",
+    title: (account: string) => `Day of the move of ${account}`,
+    text: "Enter the day if the membership changed earlier or later than the households did. The bills then charge each household for its own days.",
+    former: "Previous household",
+    day: "First day of the new household",
   },
 };

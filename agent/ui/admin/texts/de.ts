@@ -115,7 +115,7 @@ export const de: typeof en = {
       closed: "Der Strom ist bis zu Ihrer Ablesung abgerechnet.",
     },
     enterReadings: "Zählerstände eingeben",
-    day: "Die Mitgliedschaft endet etwa drei Intervalle nach dem Signieren. Bis dahin zahlt der Haushalt den Strom. Ein früheres oder späteres Datum lässt sich nicht wählen.",
+    day: "Die Mitgliedschaft endet etwa drei Intervalle nach dem Signieren. Ist der Umzug an einem anderen Tag, können Sie diesen angeben, sobald der nächste Haushalt beigetreten ist.",
     own: "Dies ist das Gateway dieses Haushalts. Fahren Sie danach am Gateway eines Nachbarn fort.",
     review: "Auszug prüfen",
     reviewTitle: "Mitgliedschaft beenden",
@@ -133,6 +133,8 @@ export const de: typeof en = {
     reset: "Melden Sie sich in diesem Haushalt am Gateway an, öffnen Sie die Verwaltung und wählen Sie „Dieses Gateway zurücksetzen“. Der neue Haushalt richtet es dann unter demselben Namen ein.",
     invite: "Strom, der vor dem Beitritt des neuen Haushalts verbraucht wird, rechnet die Gemeinschaft nicht ab.",
     openAccount: (account) => `Konto ${account} öffnen`,
+    otherDay: "Haben die Haushalte an einem anderen Tag gewechselt als die Mitgliedschaft?",
+    enterDay: "Tag des Umzugs angeben",
   },
   reset: {
     title: "Dieses Gateway zurücksetzen",

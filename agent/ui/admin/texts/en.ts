@@ -118,7 +118,7 @@ export const en = {
       closed: "The energy is settled up to your closing readings.",
     },
     enterReadings: "Enter closing readings",
-    day: "The membership ends about three intervals after you sign, and the household pays for the home’s energy until then. You cannot choose an earlier or a later date.",
+    day: "The membership ends about three intervals after you sign. If the move is on another day, you can enter that day once the next household has joined.",
     own: "This is that home’s gateway, so continue on a neighbour’s gateway afterwards.",
     review: "Review the move-out",
     reviewTitle: "End the membership",
@@ -136,6 +136,8 @@ export const en = {
     reset: "In that home, sign in to the gateway, open Administration, and select “Reset this gateway”. The new household then sets it up under the same name.",
     invite: "The street does not bill the energy that the home uses before the new household has joined.",
     openAccount: (account: string) => `Open account ${account}`,
+    otherDay: "Did the households change on another day than the membership?",
+    enterDay: "Enter the day of the move",
   },
   reset: {
     title: "Reset this gateway",
