@@ -134,7 +134,7 @@ async function setUp(home: Home, tab: Tab): Promise<void> {
   await shots.take(german, "meters-de", WHOLE_PAGE);
   await german.close();
   // The suggested roles are saved as they are.
-  await tab.does(["Name of this home", "oak-1"], "Save and continue");
+  await tab.does(["Name of this home", "oak-1"], ["Main fuse", { option: "3 × 25 A" }], "Save and continue");
   await tab.sees("Join or create a street");
 }
 

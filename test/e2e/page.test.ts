@@ -76,6 +76,7 @@ test("an inverter and the meter behind it become generation and grid at one addr
       await tab.sees("2 meters found");
       await tab.sees("Direction OK: the meter shows generation.");
       await tab.fill("Name of this home", "Haus 9");
+      await tab.choose("Main fuse", "3 × 25 A");
       await tab.press("Save and continue");
       await tab.sees("Join or create a street");
       const config = await readFile(join(directory, "edso.yaml"), "utf8");
@@ -102,6 +103,7 @@ async function setUp(browser: Chromium, { url, code, line }: Home, name: string)
   line.turnKettle("on");
   await tab.sees("Direction OK: the load rose by 2.00 kW.");
   await tab.fill("Name of this home", name);
+  await tab.choose("Main fuse", "3 × 25 A");
   await tab.press("Save and continue");
   await tab.sees("Join or create a street");
   return tab;

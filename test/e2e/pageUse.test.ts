@@ -62,6 +62,7 @@ test("on each screen every control is large enough, has a name, and fits the nar
     await tab.press("Is a meter missing?");
     await shows("Network meter address");
     await tab.fill("Name of this home", "Haus 5");
+    await tab.choose("Main fuse", "3 × 25 A");
     await tab.press("Save and continue");
     await shows("Join or create a street");
     await tab.press("Join a street on this network");
@@ -106,6 +107,7 @@ test("a home allows a port, founds a street alone and invites another, and the c
     const tab = await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE);
     await tab.sees("turn on a kettle");
     await tab.fill("Name of this home", "Haus 5");
+    await tab.choose("Main fuse", "3 × 25 A");
     for (const text of ["to open a port", "Save and continue", "Create a street", "Yes, grid-connected"])
       await tab.press(text);
     assert.is(loadReach(join(directory, "edso.yaml"), {}).openPort, true);
@@ -204,6 +206,7 @@ test("an invitation is read from its file, its refusal is explained, and no port
     const tab = await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE);
     await tab.sees("turn on a kettle");
     await tab.fill("Name of this home", "Haus 9");
+    await tab.choose("Main fuse", "3 × 25 A");
     for (const text of ["Save and continue", "Join with an invitation", "address changed?"])
       await tab.press(text);
     assert.is(loadReach(join(directory, "edso.yaml"), {}).openPort, false);
@@ -232,7 +235,12 @@ test("with settings that it cannot write, the wizard says who can, and leaves th
       await tab.does(["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE], "Create the street");
     };
     await tab.sees("turn on a kettle");
-    await tab.does(["Name of this home", "Haus 5"], "Save and continue", "Create a street");
+    await tab.does(
+      ["Name of this home", "Haus 5"],
+      ["Main fuse", { option: "3 × 25 A" }],
+      "Save and continue",
+      "Create a street",
+    );
     await tab.does("Yes, grid-connected", ["Name of the street", "Lindenweg"], "Continue");
 
     await tab.press("Continue and invite later");
@@ -269,7 +277,12 @@ test("an invited household reads what strangers can learn before it joins, and c
       await tab.sees("The inviting gateway was not found");
     };
     await tab.sees("turn on a kettle");
-    await tab.does(["Name of this home", "Haus 9"], "Save and continue", "Join with an invitation");
+    await tab.does(
+      ["Name of this home", "Haus 9"],
+      ["Main fuse", { option: "3 × 25 A" }],
+      "Save and continue",
+      "Join with an invitation",
+    );
 
     await tab.fill("Invitation code", codeWith("/ip4/44.128.1.2/tcp/4001"));
     assert.not.match(await tab.evaluate("document.body.innerText"), "strangers");
@@ -307,6 +320,7 @@ test("a gateway without a time server takes the phone's time, a name in any scri
     await tab.sees("turn on a kettle");
     assert.ok(behindMs < 60_000);
     await tab.fill("Name of this home", "Дом <b>");
+    await tab.choose("Main fuse", "3 × 25 A");
     await tab.fill("Short name", "oak-1");
     for (const text of ["Save and continue", "Join with an invitation"]) await tab.press(text);
     await tab.sees("Invitation code");
@@ -343,6 +357,7 @@ test("a second phone shows what the first one does, and keeps what its user has 
     for (const phone of phones) await phone.sees("turn on a kettle");
     await other.fill("Name of this home", "Half ty");
     await one.fill("Name of this home", "Haus 5");
+    await one.choose("Main fuse", "3 × 25 A");
     assert.is(await other.evaluate("document.querySelector('#home').value"), "Half ty");
     await one.press("Save and continue");
     for (const phone of phones) await phone.sees("Haus 5 is ready.");

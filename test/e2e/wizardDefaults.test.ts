@@ -22,7 +22,14 @@ test("the wizard asks for a meter's role before its wiring, and deletes the key 
     withOwnDownloads(HOST, async (tab, downloads) => {
       await tab.go(`${url.replace("127.0.0.1", HOST)}/#${OWN_CODE}`);
       await mistakeRole(tab);
-      await tab.does([en.meters.name, "Oak 1"], en.meters.done, "Create a street", "Yes, grid-connected");
+      await tab.does([en.meters.name, "Oak 1"], en.meters.done);
+      await tab.sees(en.meters.set.rating);
+      await tab.does(
+        [en.meters.rating, { option: "3 × 25 A" }],
+        en.meters.done,
+        "Create a street",
+        "Yes, grid-connected",
+      );
       await tab.does(["Name of the street", "Oak Road"], "Continue");
       await tab.sees(en.automatic.strangers);
       await tab.does("and invite later", "Set prices later");

@@ -195,6 +195,7 @@ export const deMeters: typeof enMeters = {
       "Ein Zähler wurde noch nicht ausgelesen. Warten Sie auf seinen ersten Messwert oder wählen Sie aus, was er misst.",
     serial: "Geben Sie die fehlende Seriennummer ein.",
     name: "Geben Sie einen Namen für diesen Haushalt ein.",
+    rating: "Wählen Sie die Hauptsicherung.",
     shortName: "Geben Sie einen Kurznamen mit Buchstaben (a bis z) oder Ziffern ein.",
     reversed:
       "Die Leistung eines Zählers passt nicht zu dem, was er misst. Folgen Sie dem Hinweis bei diesem Zähler.",
@@ -209,7 +210,9 @@ export const deMeters: typeof enMeters = {
   openPortHint:
     "Fragen Sie vorher den Haushalt. Die Freigabe ist nur nötig, wenn die Haushalte eigene Router haben und keine automatischen Verbindungen nutzen. Zugelassen werden nur Gateways der Gemeinschaft und eingeladene Gateways.",
   rating: "Hauptsicherung",
-  ratingHint: "Messwerte über dieser Anschlussleistung werden abgelehnt.",
+  chooseRating: "Auswählen …",
+  ratingHint:
+    "Strom, den der Haushalt über dieser Anschlussleistung einspeist, wird nicht vergütet. Wählen Sie im Zweifel die größere Sicherung.",
   done: "Speichern und weiter",
   shortName: "Kurzname",
   shortNameHint:

@@ -182,6 +182,7 @@ export const enMeters = {
     unread: "One meter has not been read yet. Wait for its first reading, or select what it measures.",
     serial: "Enter the missing serial number.",
     name: "Enter a name for this home.",
+    rating: "Choose the rating of the main fuse.",
     shortName: "Enter a short name with letters (a to z) or digits.",
     reversed: "The power of one meter does not fit what it measures. Follow the note at that meter.",
     twoWay:
@@ -195,7 +196,9 @@ export const enMeters = {
   openPortHint:
     "Ask the owner first. A street needs this only if its homes have their own routers and do not use automatic connections. Only the street’s gateways and invited gateways are admitted.",
   rating: "Main fuse rating",
-  ratingHint: "Readings above this rating are rejected.",
+  chooseRating: "Choose…",
+  ratingHint:
+    "Energy that the home feeds in above this rating is not paid. If you are unsure, choose the larger fuse.",
   done: "Save and continue",
   shortName: "Short name",
   shortNameHint:

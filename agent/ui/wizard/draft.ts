@@ -23,7 +23,8 @@ export type Draft = {
   readonly shortName: string | null;
   /** True once the installer has chosen to continue although the clock is not set. */
   readonly isClockPutOff: boolean;
-  readonly connectionW: number;
+  /** Null until it is chosen. Export above the rating is not paid, so no value is preset. */
+  readonly connectionW: number | null;
   readonly openPort: boolean;
   readonly meters: Readonly<Record<string, MeterDraft>>;
   readonly address: string;
@@ -61,7 +62,7 @@ const NOTHING_DECIDED: Draft = {
   home: "",
   shortName: null,
   isClockPutOff: false,
-  connectionW: 17_250,
+  connectionW: null,
   openPort: false,
   meters: {},
   address: "",

@@ -123,7 +123,8 @@ export function firstProblem(draft: Draft, choices: readonly MeterChoice[]): str
   const problem = meterProblem(choices);
   if (problem !== null) return problem;
   if (!displayNameOf(draft.home)) return t.meters.set.name;
-  return memberNameOf(draft) === "" ? t.meters.set.shortName : null;
+  if (memberNameOf(draft) === "") return t.meters.set.shortName;
+  return draft.connectionW === null ? t.meters.set.rating : null;
 }
 
 /** Returns a message about the first problem of the chosen meters, or null if there is none. */

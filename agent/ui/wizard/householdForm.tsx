@@ -22,7 +22,7 @@ import { PortConsent } from "./stepParts.tsx";
 
 const VOLTS = 230;
 /** Common main fuse ratings in amperes, by the number of phases. */
-const FUSES = { 1: [25, 40, 63, 100], 3: [16, 25, 35, 50, 63, 80, 100] };
+const FUSES = { 1: [25, 40, 63, 100], 3: [16, 25, 35, 50, 63, 80, 100, 160, 250] };
 const FUSE_OPTIONS = Object.entries(FUSES).flatMap(([phases, ratings]) =>
   ratings.map((amperes): Option => [`${Number(phases) * amperes * VOLTS}`, `${phases} × ${amperes} A`]),
 );
@@ -84,7 +84,8 @@ function HomeName(): VNode {
 }
 
 function MainFuse(): VNode {
-  const value = `${draft.value.connectionW}`;
-  const choose = (watts: string) => updateDraft({ connectionW: Number(watts) });
-  return <Select id="fuse" label={t.meters.rating} options={FUSE_OPTIONS} value={value} onChange={choose} />;
+  const value = `${draft.value.connectionW ?? ""}`;
+  const choose = (watts: string) => updateDraft({ connectionW: watts === "" ? null : Number(watts) });
+  const options: readonly Option[] = [["", t.meters.chooseRating], ...FUSE_OPTIONS];
+  return <Select id="fuse" label={t.meters.rating} options={options} value={value} onChange={choose} />;
 }

@@ -71,7 +71,12 @@ export class Home {
     const title = await phone.page.locator("h1", { hasText: /meters|clock/ }).textContent();
     if (title?.includes("clock")) await phone.press(en.clock.later);
     await phone.choose("What does this meter measure?", "Grid meter");
-    await does(phone, ["Name of this home", this.name], "Save and continue");
+    await does(
+      phone,
+      ["Name of this home", this.name],
+      ["Main fuse rating", { option: "3 × 25 A" }],
+      "Save and continue",
+    );
     await phone.sees("Join or create a street");
   }
 

@@ -142,7 +142,12 @@ async function setUp(tab: Tab, { kind }: Home, port: string, shots: Screenshots)
   await tab.sees("Serial number ");
   await tab.sees(shows ?? (role === "Grid meter" ? "430" : "kWh"));
   await tab.choose("What does this meter measure?", role);
-  await does(tab, ["Name of this home", name], "Save and continue");
+  await does(
+    tab,
+    ["Name of this home", name],
+    ["Main fuse rating", { option: "3 × 25 A" }],
+    "Save and continue",
+  );
   await tab.sees("Join or create a street");
 }
 

@@ -76,6 +76,7 @@ async function setUpMeters({ phone, label, line }: Scene): Promise<void> {
   for (const text of ["2 meters found", "turn on a kettle"]) await phone.sees(text);
   line.turnKettle("on");
   await phone.sees("Direction OK: the load rose");
+  await phone.choose("Main fuse rating", "3 × 25 A");
   await phone.press("Save and continue");
   line.turnKettle("off");
 }

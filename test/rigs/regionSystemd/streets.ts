@@ -120,7 +120,12 @@ async function setUpHome(
   await does(phone, "Scan this address");
   for (const [at, power] of watts.entries())
     await phone.choose("What does this meter measure?", power < 0 ? "Generation" : "Home consumption", at);
-  await does(phone, ["Name of this home", name], "Save and continue");
+  await does(
+    phone,
+    ["Name of this home", name],
+    ["Main fuse rating", { option: "3 × 25 A" }],
+    "Save and continue",
+  );
   await phone.sees("Join or create a street");
   return { gateway, phone, code };
 }

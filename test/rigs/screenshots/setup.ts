@@ -94,7 +94,7 @@ async function setUpMeters(tab: Tab, { code, line }: EmptyGateway, shots?: Scree
   line.turnKettle("on");
   await tab.sees("Direction OK: the load rose");
   await photograph("meters", { downTo: ".meters" });
-  await does(tab, "Save and continue");
+  await does(tab, ["Main fuse rating", { option: "3 × 25 A" }], "Save and continue");
   line.turnKettle("off");
   await tab.sees("Join or create a street");
   await photograph("street");

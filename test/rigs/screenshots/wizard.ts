@@ -66,6 +66,7 @@ async function setUp({ tab, t, take }: Visit, { powerW }: FakeBench): Promise<vo
   await tab.sees(t.meters.rose("").replace(".", "").trim());
   await take("meters");
   await tab.fill(t.meters.name, "Haus 5");
+  await tab.choose(t.meters.rating, "3 × 25 A");
   await tab.press(t.meters.done);
 }
 
