@@ -28,6 +28,7 @@ import {
   type Balance,
   type BalanceStep,
   type Difference,
+  excessWh,
   isDifference,
   NO_BALANCE,
   withSpan,
@@ -152,10 +153,18 @@ export function noteSample(
 
 /** Returns what the samples between two interval boundaries say about the sample at the second one. */
 export function sampledPower(evidence: CounterEvidence, nowMs: number, terms: BalanceTerms): SampledPower {
-  const nettedWh = flowsOf((counter) => {
+  const swungWh = flowsOf((counter) => {
     const { rest } = evidence[counter].progress;
     if (rest === null || rest.swingWh === 0) return 0;
-    return isDifference(compareCounter(rest, counter, terms), terms) ? 0 : rest.implied[counter];
+    return isDifference(compareCounter(rest, counter, termsOf(evidence, counter, terms)), terms)
+      ? 0
+      : rest.implied[counter];
+  });
+
+  // While the meter nets swings, a flow that only a boundary's sample shows is a pulse that the others have missed.
+  const nettedWh = flowsOf((counter) => {
+    const isMissed = evidence[counter].progress.rest?.implied[counter] === 0 && totalWh(swungWh) > 0;
+    return isMissed ? terms.stepWh : swungWh[counter];
   });
 
   // A doubt can drop real energy, so only a power that has proved to be right may raise one.
@@ -227,7 +236,9 @@ function balanceAfter(
   if (!isComplete) return { balance: { ...before, progress }, ended: null };
 
   const compare = (sum: Span) =>
-    subject === "direction" ? compareDirection(sum, terms) : compareCounter(sum, subject, terms);
+    subject === "direction"
+      ? compareDirection(sum, terms)
+      : compareCounter(sum, subject, termsOf(evidence, subject, terms));
   const { balance, ended } = withSpan(
     { ...before, progress: { ...progress, span: null } },
     span,
@@ -246,6 +257,11 @@ function balanceAfter(
       ? directionCause(found, { isExchanged: evidence.isExchanged, isCrossed: isCrossed(span, terms) }, terms)
       : counterCause(found, terms);
   return { balance: { ...balance, found: { ...found, cause } }, ended };
+}
+
+function termsOf(evidence: CounterEvidence, counter: CounterName, terms: BalanceTerms): BalanceTerms {
+  const { found } = evidence[counter === "importWh" ? "exportWh" : "importWh"];
+  return found !== null && excessWh(found) > 0 ? { ...terms, hasOtherExcess: true } : terms;
 }
 
 /** Returns true if a generator has taken energy that is not yet reported, and now supplies energy, as a battery does. */

@@ -220,6 +220,7 @@ function dailyWh({ registers }: Observations): number {
   return registers.flatMap(({ usualW }) => usualW).reduce<number>((sum, powerW) => sum + (powerW ?? 0), 0);
 }
 
-function hourOf(interval: number, terms: WatchTerms): number {
+/** Returns the hour of the day in which an interval begins. */
+export function hourOf(interval: number, terms: Pick<WatchTerms, "intervalMs" | "timeLapse">): number {
   return Math.floor(interval * intervalHours(terms)) % HOURS_PER_DAY;
 }

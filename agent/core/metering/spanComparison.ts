@@ -30,6 +30,8 @@ export type BalanceTerms = {
   readonly hasRareCounters: boolean;
   /** True if the power may leave out loads that the counters include. */
   readonly omitsLoads: boolean;
+  /** True if the meter's other counter counts too much, so that it cannot show what both have netted. */
+  readonly hasOtherExcess?: boolean;
 };
 
 /** The result of a comparison. */
@@ -127,7 +129,7 @@ function sharedRange(span: Span, counter: CounterName, terms: BalanceTerms): rea
 
   const otherWh = span.counted[other] - span.implied[other];
   const unsureWh = errorOf(span, other, terms) + SHARED_ERROR * span.implied[other];
-  const nettedWh = Math.min(span.swingWh, Math.max(0, unsureWh - otherWh));
+  const nettedWh = Math.min(span.swingWh, terms.hasOtherExcess ? Infinity : Math.max(0, unsureWh - otherWh));
   return [-nettedWh, Math.max(0, Math.min(span.counted[other] + terms.stepWh, otherWh + unsureWh))];
 }
 

@@ -26,6 +26,10 @@ export type MissedEnergy = { readonly since: number; readonly energy: EnergyFlow
 export type MeterFinding = {
   readonly observed: Observations | undefined;
   readonly isSwapped: boolean;
+  /** True if its registers do not continue their earlier values. */
+  readonly isNewBase: boolean;
+  /** What its flow is judged by. */
+  readonly limits: Pick<WatchTerms, "ratedWh"> & { readonly isSolar: boolean };
   /** Set if the meter starts a new baseline. */
   readonly reset: MissedEnergy | null;
 };
@@ -174,6 +178,7 @@ function missedBy(
   return { since: Math.min(...times), energy: flowsOf(role, energies) };
 }
 
-function flowsOf(role: MeterRole, [first = 0, second = 0]: readonly number[]): EnergyFlows {
+/** Returns the energies of a meter's registers by their direction. */
+export function flowsOf(role: MeterRole, [first = 0, second = 0]: readonly number[]): EnergyFlows {
   return role === "generation" ? { importWh: 0, exportWh: first } : { importWh: first, exportWh: second };
 }

@@ -1,12 +1,13 @@
 /**
  * Keeps what the interval boundaries have shown about each meter across restarts, and lists the energy that the
- * meters did not count. It also keeps the gaps that the ledger has dropped, and which readings are withdrawn.
+ * meters did not count, or counted too much across a gap. It also keeps the gaps that the ledger has dropped, and which readings are withdrawn.
  *
  * @source docs/reference/meter-faults.md, "Faults"
  */
 import { Turns } from "../../base/turns.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
+import { judgeAdvances, newHistory } from "../../core/metering/gapAdvance.ts";
 import type { SampledPower } from "../../core/metering/intervalContent.ts";
 import { intervalHours, type Observations } from "../../core/metering/observations.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
@@ -66,6 +67,9 @@ export class MeterRecords {
   readonly #records = new Map<string, MeterRecord>();
   readonly #turns = new Turns();
   #losses: readonly CounterMismatch[] = [];
+  #excesses: readonly CounterMismatch[] = [];
+  /** The records as an earlier run has left them. */
+  #stored: readonly MeterRecord[] = [];
   #dropped: readonly DroppedGap[] = [];
   #withdrawals: readonly Withdrawal[] = [];
   #balances: Balances | undefined;
@@ -83,9 +87,11 @@ export class MeterRecords {
     const stored = bytes && decodeRecords(bytes);
     if (bytes && !stored) logger.warn("meter.records-damaged", { bytes: bytes.length });
     this.#losses = stored?.losses ?? [];
+    this.#excesses = stored?.excesses ?? [];
     this.#dropped = stored?.dropped ?? [];
     this.#withdrawals = stored?.withdrawals ?? [];
     const records = stored?.meters ?? [];
+    this.#stored = records;
     for (const record of records) {
       const former = records.filter(({ point }) => point === record.point);
       const own = record.point === null ? meters : pointMeters.filter(({ point }) => point === record.point);
@@ -123,25 +129,28 @@ export class MeterRecords {
     serialOf: (place: number) => string,
   ): Promise<void> {
     const lossesBefore = this.#losses;
+    const excessesBefore = this.#excesses;
     let isDue = this.#modules.clock.monotonicMs() - this.#writtenAtMs >= WRITE_EVERY_MS;
     for (const [meter, metered] of meters.entries()) {
       const { point = null, role } = metered;
-      const { observed, reset = null, isSwapped = false } = findings[meter] ?? {};
+      const finding = findings[meter];
+      const { observed, reset = null, isSwapped = false } = finding ?? {};
       if (reset || isSwapped) this.#balances?.startBase({ point, meter });
 
       const before = this.#records.get(keyOf(point, meter));
-      const record = observed && { point, meter, role, serial: serialOf(meter), observed };
+      const seen = observed && { point, meter, role, serial: serialOf(meter), observed };
+      const record = seen && finding && this.#judged(before, seen, finding, decidesPosition(role, meters));
       if (record !== undefined) this.#records.set(keyOf(point, meter), record);
       else if (isSwapped) this.#records.delete(keyOf(point, meter));
       else continue;
       this.#hasUnwritten = true;
-      isDue ||= stateOf(before) !== stateOf(record);
+      isDue ||= stateOf(before) !== stateOf(record) || isSwapped || finding?.isNewBase === true;
       if (!decidesPosition(role, meters)) continue;
       if (record && reset) this.#addLoss(record, reset, record.observed.at);
       else if (before)
         this.#addLoss(before, this.#lossOf(before, record, isSwapped), (record ?? before).observed.at);
     }
-    if (isDue || this.#losses !== lossesBefore) await this.#write();
+    if (isDue || this.#losses !== lossesBefore || this.#excesses !== excessesBefore) await this.#write();
   }
 
   /** Removes the loss of a meter's reset at a boundary, because a reported swap settles its energy. */
@@ -176,7 +185,7 @@ export class MeterRecords {
     return this.#writeChange();
   }
 
-  /** Returns the losses, followed by the counters that stand still. */
+  /** Returns the losses and the excesses, followed by the counters that stand still. */
   mismatches(): readonly CounterMismatch[] {
     const standing = [...this.#records.values()].flatMap((record) => {
       const missed = standstillOf(record.observed, record.role);
@@ -185,6 +194,7 @@ export class MeterRecords {
     const losses = joinedLosses(this.#losses);
     return [
       ...losses.filter(({ implied }) => implied.importWh + implied.exportWh >= LEAST_LOSS_WH),
+      ...this.#excesses,
       ...standing,
     ];
   }
@@ -198,6 +208,33 @@ export class MeterRecords {
       if ((at - repeated.since) * intervalHours(genesis) < UNCHANGED.hours) return [];
       return { ...record, sinceMs: repeated.since * genesis.intervalMs, dailyWh: repeated.dailyWh };
     });
+  }
+
+  /** Adds the histories of its registers to a meter's new record, and lists an advance that cannot have flowed. */
+  #judged(
+    before: MeterRecord | undefined,
+    record: MeterRecord,
+    finding: MeterFinding,
+    isBilled: boolean,
+  ): MeterRecord {
+    const { observed: after, ...meter } = record;
+    const continues =
+      before && !finding.isSwapped && !finding.isNewBase && isSameSerial(before.serial, record.serial);
+    if (!continues || after.at < before.observed.at)
+      return { ...record, histories: newHistory(after, before?.histories) };
+
+    const { genesis } = this.#modules.context;
+    const isRestart = this.#stored.includes(before);
+    const step = { role: record.role, before: before.observed, after, isRestart };
+    const known = before.histories ?? newHistory(before.observed);
+    const { histories, excesses } = judgeAdvances(known, step, { ...genesis, ...finding.limits });
+
+    for (const { since, ...energies } of isBilled ? excesses : []) {
+      const times = { sinceMs: since * genesis.intervalMs, untilMs: after.at * genesis.intervalMs };
+      const excess = { ...meter, cause: { kind: "overcounted" }, ...times, ...energies } as const;
+      this.#excesses = joinedLosses([...this.#excesses, excess]).slice(-MAX_LOSSES);
+    }
+    return { ...record, histories };
   }
 
   /** A meter that is replaced while it stands still never catches up. */
@@ -260,6 +297,7 @@ export class MeterRecords {
       const bytes = encodeRecords({
         meters: [...this.#records.values()],
         losses: this.#losses,
+        excesses: this.#excesses,
         dropped: this.#dropped,
         withdrawals: this.#withdrawals,
       });

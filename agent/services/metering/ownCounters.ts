@@ -37,6 +37,8 @@ import { withoutMisdated } from "./misdated.ts";
 /** The information from the ledger, queried again at each boundary. */
 export type CounterFacts = {
   readonly terms: (boundary: IntervalIndex) => BoundaryTerms;
+  /** The enrolment indices of the meters of solar plants. */
+  readonly solar?: readonly number[];
   /** Returns the counters that earlier runs reported. */
   readonly recalled: () => Counters;
   /** Returns true while a reading that reports a reset is waiting for a block. */
@@ -119,18 +121,21 @@ export class OwnCounters {
     for (const [place, counter] of counters.entries()) this.#logDoubt(place, counter);
 
     // Each meter is checked again by itself, because the result for the boundary does not say whose reset it was.
-    const resets = read.flatMap((meter, place) => {
+    const newBases = read.flatMap((meter, place) => {
       if (meter.kind !== "sampled") return [];
       const before = this.#comparedWith(place, known, terms, swaps);
       const { verdict, counter } = checkCounter(before, meter, terms);
       if (terms.withheld.includes(place)) this.#withheld.set(place, counter);
       const isAdopted = verdict === "new-base" && counters[place]?.at === boundary;
-      return isAdopted && !hasOnlyGainedExport(before, meter, terms) ? [place] : [];
+      return isAdopted ? [{ place, isReset: !hasOnlyGainedExport(before, meter, terms) }] : [];
     });
+    const resets = newBases.flatMap(({ place, isReset }) => (isReset ? place : []));
 
     const findings = counters.map((counter, place) => ({
       observed: counter?.observed,
       isSwapped: swaps.some(({ meter }) => meter === place),
+      isNewBase: newBases.some((one) => one.place === place),
+      limits: { ratedWh: terms.ratedWh, isSolar: this.#facts.solar?.includes(place) === true },
       reset: resets.includes(place)
         ? lossAtReset(place, { known, reported: this.#reported(), read, stated }, terms)
         : null,
@@ -223,6 +228,9 @@ export function counterFacts(
 
   return {
     terms: (boundary) => ({ ...termsAt(boundary, genesis, state(), member), withheld }),
+    solar: member.meters.flatMap(({ role, fuel }, place) =>
+      role === "generation" && fuel === "solar" ? place : [],
+    ),
     isResetWaiting: () =>
       pending().some(
         ({ reading: { content } }) => content.kind === "missing" && content.reason === "register-reset",

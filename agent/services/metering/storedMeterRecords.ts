@@ -1,9 +1,10 @@
 /**
- * Encodes and decodes `meter-records.json`, which holds each meter's observations, the losses of energy, the dropped
- * gaps and the withdrawals of readings.
+ * Encodes and decodes `meter-records.json`, which holds each meter's observations, the losses and excesses of energy,
+ * the dropped gaps and the withdrawals of readings.
  */
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import type { IntervalRun } from "../../core/metering/droppedGaps.ts";
+import type { RegisterHistory } from "../../core/metering/gapAdvance.ts";
 import { HOURS_PER_DAY, type Observations } from "../../core/metering/observations.ts";
 import type { Withdrawal } from "./misdated.ts";
 import {
@@ -23,6 +24,8 @@ import {
 /** A meter and its observations. */
 export type MeterRecord = Pick<CounterMismatch, "point" | "meter" | "role" | "serial"> & {
   readonly observed: Observations;
+  /** Missing in the records of earlier releases. */
+  readonly histories?: readonly RegisterHistory[];
 };
 
 /** A gap that the ledger has dropped. `point` is null for the gateway's own home. */
@@ -32,6 +35,8 @@ export type DroppedGap = IntervalRun & { readonly point: string | null; readonly
 export type StoredRecords = {
   readonly meters: readonly MeterRecord[];
   readonly losses: readonly CounterMismatch[];
+  /** These are stored apart, because release 0.5.0 would take a loss of this kind for damage. */
+  readonly excesses?: readonly CounterMismatch[];
   readonly dropped?: readonly DroppedGap[];
   readonly withdrawals?: readonly Withdrawal[];
 };
@@ -67,18 +72,27 @@ const isObserved = object(
   },
   "stepWh",
 );
-const isStored = object({
-  meters: listOf(object({ ...METER, observed: isObserved })),
-  losses: listOf(
+const isHistory = object(
+  { changedAt: isWhole, earlierAt: isWhole, hasGap: isFlag, peakW: listOf(isNumber, HOURS_PER_DAY) },
+  "days",
+);
+const amountsOf = (kind: string) =>
+  listOf(
     object({
       ...METER,
       ...ENERGIES,
-      cause: object({ kind: oneOf("uncounted") }),
+      cause: object({ kind: oneOf(kind) }),
       sinceMs: isWhole,
       untilMs: isWhole,
     }),
     MAX_LOSSES,
+  );
+const isStored = object({
+  meters: listOf(
+    object({ ...METER, observed: isObserved, histories: optional(listOf(isHistory, MAX_REGISTERS)) }),
   ),
+  losses: amountsOf("uncounted"),
+  excesses: optional(amountsOf("overcounted")),
   dropped: optional(listOf(object({ point: orNull(isText) }, "from to noticedAtMs"), MAX_LOSSES)),
   withdrawals: optional(listOf(object({}, "from sequence"))),
 });
