@@ -5,12 +5,14 @@
  */
 
 import { mismatchReportsFile } from "../../../config/stored/mismatchReportsFile.ts";
+import { least } from "../../../core/integers.ts";
 import type { Block } from "../../../core/ledger/blocks/block.ts";
 import { changeOf, statementLines } from "../../../core/ledger/reports/statementLine.ts";
 import { oldestOpen } from "../../../core/metering/coverage.ts";
 import { type MismatchPeriod, PPM, periodKey } from "../../../core/metering/mismatchPeriods.ts";
 import { firstOfDate } from "../../../input/calendar.ts";
 import { type Part, without } from "../bills/runParts.ts";
+import { limitedEnergyIn } from "../lateEntries.ts";
 import { addFinding, type Finding, isWithin, type Span, UNKNOWN_SIZE } from "./findings.ts";
 import {
   asPeriod,
@@ -27,6 +29,8 @@ type Counted = {
   readonly wh: [bigint, bigint];
   readonly billedWh: [bigint, bigint];
   readonly charged: [bigint, bigint];
+  /** The import above the rating, which is a doubt of its own. */
+  overRatingWh: bigint;
   /** How many intervals of the time have a reading. */
   intervals: number;
   hasGridMeter: boolean;
@@ -99,8 +103,10 @@ async function findingsOf(
     const own = counted.wh[side];
     const real =
       cause === "scale" ? (own * BigInt(PPM)) / BigInt(period.factorPpm) : counted.wh[side ? 0 : 1];
-    const wh = real - own;
     const isSale = side === 1;
+
+    // Both doubts together must not credit more than was counted too much.
+    const wh = real < own && !isSale ? least(0n, real - own + counted.overRatingWh) : real - own;
     const stake =
       counted.billedWh[side] > 0n
         ? (wh * counted.charged[side]) / counted.billedWh[side]
@@ -121,6 +127,7 @@ async function countedIn(
     wh: [0n, 0n],
     billedWh: [0n, 0n],
     charged: [0n, 0n],
+    overRatingWh: 0n,
     intervals: 0,
     hasGridMeter: false,
   };
@@ -159,6 +166,9 @@ function addBlock(
       counted.wh[role === "generation" || at > 0 ? 1 : 0] +=
         ((register - (start[at] ?? register)) * BigInt(within)) / BigInt(interval + 1 - from);
   }
+
+  for (const { member, to, overRating } of limitedEnergyIn(block))
+    if (keys.has(member) && isWithin(time, to - 1)) counted.overRatingWh += overRating;
 
   for (const line of statementLines(block, keys).filter(({ interval }) => isWithin(time, interval))) {
     if (line.received > 0n === line.given > 0n) continue;

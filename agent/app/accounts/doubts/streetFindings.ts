@@ -18,12 +18,14 @@ import type { SharingPeriod } from "../../prices/sharingPeriods.ts";
 import { lateEntriesIn, limitedEnergyIn } from "../lateEntries.ts";
 import { addRun, type Run } from "../site/tally.ts";
 import { billedBlocks } from "../street/billedBlocks.ts";
+import type { Household } from "../street/households.ts";
 import { openingState, type StreetAccounts } from "../street/streetAccounts.ts";
 import { findMissingAnswers, findMissingMarketPrices, findMissingPrices } from "./doubtfulPrices.ts";
 import { addFinding, type Findings, isWithin, overlapsOf, type Span, UNKNOWN_SIZE } from "./findings.ts";
 import {
   type LedgerSearch,
   ledgerSearch,
+  type Owner,
   ownerOf,
   partAt,
   type SearchedRun,
@@ -41,11 +43,7 @@ export async function streetFindings(
   source: SearchedSource,
   run: SearchedRun,
 ): Promise<Findings> {
-  const owners = street.households.map(({ account, keys, from }) => ({
-    keys,
-    staysIn: (span: Span) =>
-      overlapsOf([span], [{ from, to: span.to }]).map((stay) => ({ ...stay, account })),
-  }));
+  const owners = street.households.map((household) => ownerFor(household, street.households));
   const search = await ledgerSearch({ ledger: street.ledger, owners }, source, run);
   if (search === null) return new Map();
 
@@ -56,6 +54,19 @@ export async function streetFindings(
   await findMissingAnswers(search, answers);
   await findAfterCommunity(street, search, answers);
   return search.findings;
+}
+
+/** After a dated move, another household of the home pays for a part of this one's membership. */
+function ownerFor(household: Household, households: readonly Household[]): Owner {
+  const { keys, tenancy } = household;
+  const joined = (tenancy?.undated ?? household).from;
+  const payers = households.filter((one) => one === household || tenancy?.otherKeys.has(one.member));
+  const staysIn = (span: Span) =>
+    payers.flatMap(({ account, from, tenancy: own }) => {
+      const paid = { from: Math.max(from, joined), to: own?.to ?? span.to };
+      return overlapsOf([span], [paid]).map((stay) => ({ ...stay, account }));
+    });
+  return { keys, staysIn };
 }
 
 async function findInBlocks(street: StreetAccounts, search: LedgerSearch): Promise<void> {

@@ -45,9 +45,7 @@ export function actionText(action: Action, numbering: Numbering): string {
     case "decision":
       return msg`decided doubts about bills`;
     case "bills":
-      return action.first === action.last
-        ? msg`issued bill ${printedNumber(numbering, action.first)}`
-        : msg`issued the bills ${printedNumber(numbering, action.first)} to ${printedNumber(numbering, action.last)}`;
+      return issuedText(printedNumber(numbering, action.first), printedNumber(numbering, action.last));
     case "sepa":
       return msg`created SEPA file ${action.number}`;
     case "sepa-cancel":
@@ -117,6 +115,10 @@ export function transferText(
   return amount > 0n
     ? msg`account ${account} is credited ${size}`
     : msg`account ${account} is charged ${size}`;
+}
+
+function issuedText(first: string, last: string): string {
+  return first === last ? msg`issued bill ${first}` : msg`issued the bills ${first} to ${last}`;
 }
 
 function holderText(holder: Holder): string {

@@ -7,6 +7,7 @@ import { documentOf } from "../../../../../../agent/app/accounts/bills/documentO
 import { planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
 import { planUndo } from "../../../../../../agent/app/accounts/history/planUndo.ts";
 import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
+import { withMoves } from "../../../../../../agent/app/accounts/street/tenancies.ts";
 import { DAY_MS } from "../../../../../../agent/core/units.ts";
 import {
   ASH,
@@ -14,6 +15,7 @@ import {
   day,
   days,
   ELM,
+  HOUSEHOLDS,
   inventedStreet,
   lateReading,
   OAK,
@@ -240,6 +242,38 @@ withStreet(
 
     writeFileSync(join(directory, "mismatch-reports.cbor"), "damaged");
     assert.equal((await run(4, 5, { named: ["1"] })).doubts, ["0001 unreadable-reports null 0"]);
+  },
+);
+
+const jumped = counted(1, 2, 0n, 50_000n);
+jumped.late[0].correction.basis = limited({ overRating: 30_000n }).adjustments[0].basis;
+
+withStreet(
+  "a jump that is both reported and above the rating is credited once",
+  { blocks: [{}, jumped] },
+  async ({ directory, run }) => {
+    await keepMismatches(directory, [[OAK, { role: "consumption", factorPpm: 10_000_000, ...days(1, 2) }]]);
+    assert.equal((await run(1, 3)).doubts.toSorted(), [
+      "0001 above-rating 30000 -960",
+      "0001 scale 15000 -450",
+    ]);
+  },
+);
+
+/** Elm's household follows oak's in the same home. The membership changes on the third day. */
+const SUCCESSION = [
+  { ...HOUSEHOLDS[0], to: day(3), hasLeft: true },
+  { ...HOUSEHOLDS[1], from: day(3) },
+];
+
+withStreet(
+  "a doubt after the day of a move holds the new household's bill",
+  {
+    blocks: [{}, { ...limited({ overRating: 5_000n }, 2), residuals: [supplied(OAK, 10_000n)] }],
+    households: withMoves(SUCCESSION, [{ former: "0001", next: "0002", atMs: day(2) * DAY_MS }], DAY_MS),
+  },
+  async ({ run }) => {
+    assert.equal((await run(1, 3)).doubts, ["0002 above-rating 5000 -160"]);
   },
 );
 
