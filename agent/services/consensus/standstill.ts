@@ -1,10 +1,10 @@
 /**
  * Decides how long the street waits for readings after a standstill.
  *
- * A street without a quorum makes no blocks, but its gateways keep metering. An interval that is closed without
- * a home's reading can never be traded for that home. If the DSO closed the overdue intervals as soon as a
- * quorum returned, most readings would still be in their authors' outboxes. If it waited for all of them, one
- * absent home would stop the street.
+ * A street without a quorum makes no blocks, but its gateways keep metering. If the DSO closed the overdue
+ * intervals as soon as a quorum returned, most readings would still be in their authors' outboxes. The final
+ * settlement would trade only those of the last 35 days, and would misjudge credit limits. If the DSO waited for
+ * all readings, one absent home would stop the street.
  *
  * The street therefore waits, but for a limited time:
  *
