@@ -206,14 +206,21 @@ test("energy that flowed in a community is on no bill, although it arrives after
   assert.equal(charges[1], charges[0]);
 });
 
-test("the last bills before a community name what arrived after its start", () =>
-  withTreasurer(
-    async ({ ok }) => {
-      // The 2 kWh that dep2 bought cost 0.21 each, plus a fee of 0.005.
-      const text = (await ok(`bill --all ${days(1, 3)} --draft`)).replace(/\s+/g, " ");
-      assert.match(text, /no bill will include 0\.43 for late energy[^`]*`edso books adjust 0002`/);
-    },
-    { ...LATE, transactions: answered("registered") },
-  ));
+test("the last bills before a community name what arrived after its start", async () => {
+  const runs = [];
+  for (const plan of [PUNCTUAL, LATE])
+    await withTreasurer(
+      async ({ bills, ok }) => {
+        const period = `--all ${days(1, 3)} --draft`;
+        const due = (await bills(period))[1].figures.dueMicroCoins;
+        runs.push({ due: Number(due), text: (await ok(`bill ${period}`)).replace(/\s+/g, " ") });
+      },
+      { ...plan, transactions: answered("registered") },
+    );
+
+  const [punctual, late] = runs;
+  const named = /no bill will include ([\d.]+) for late energy[^`]*`edso books adjust 0002`/.exec(late.text);
+  assert.is(Number(named[1]), (punctual.due - late.due) / 1e6);
+});
 
 test.run();

@@ -135,14 +135,17 @@ test("a statement reads from the snapshot before its period to its end, and know
 
 test("a late reading appears in the period that booked it, and each period opens with the previous balance", async () => {
   const early = (await readingOnly(8, ["statement", "--json", ...period(1, 9)])).json() as StatementView;
-  const late = (await readingOnly(15, ["statement", "--json", ...period(267, 272)])).json() as StatementView;
+  // No agent has stored the final settlement, so the command replays the blocks since the late reading's interval.
+  const lateArgs = ["statement", "--json", ...period(267, 272)];
+  const late = (await readingOnly(BLOCKS.late + 15, lateArgs)).json() as StatementView;
   const between = (
     await counted(["statement", "--summary", "--json", ...period(9, 267)])
   ).json() as SummaryView;
   assert.equal([early.missingIntervals, early.lines.filter(({ kind }) => kind === "correction")], [1, []]);
   assert.equal(
     late.lines.map(({ kind, interval }) => [kind, interval]),
-    [["correction", intervalOf(BLOCKS.missed)]],
+    ["correction", "correction", "supplier-bought"].map((kind) => [kind, intervalOf(BLOCKS.missed)]),
+    "the ledger's correction, its reversal, and the purchase that replaces it",
   );
   assert.equal(
     [between.openingMicroCoins, between.closingMicroCoins],
