@@ -98,7 +98,9 @@ docs("sources cite pages and headings that exist", () => {
 });
 
 docs("pages and sources name npm scripts and rigs that exist", () => {
-  const unknown = [...pages(), ...sources()].flatMap((path) =>
+  // The changelog also names what has been removed.
+  const paths = [...pages(), ...sources()].filter((path) => path !== "CHANGELOG.md");
+  const unknown = paths.flatMap((path) =>
     unknownCommands(readFileSync(join(ROOT, path), "utf8")).map((command) => `${path}: ${command}`),
   );
   assert.equal(unknown, []);

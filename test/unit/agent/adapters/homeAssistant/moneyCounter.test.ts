@@ -6,6 +6,7 @@ import * as assert from "uvu/assert";
 import { MoneyCounter } from "../../../../../agent/adapters/homeAssistant/moneyCounter.ts";
 import type { StatusView } from "../../../../../agent/api/status.ts";
 import { encodeBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
+import { SECTIONS } from "../../../../../agent/core/ledger/reports/lineRef.ts";
 import type { StoredBlock } from "../../../../../agent/ports/ledgerStore.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import { statusAt, TARIFF } from "../../../../support/fakes/fakeAgentView.ts";
@@ -48,7 +49,8 @@ test("cost and compensation include the home's own supplier, at 0.20, 0.32 and 0
 
 test("a difference of the final settlement changes the total of its kind, also downwards", () =>
   withTemporaryDirectory(async (directory) => {
-    const line = { member: street.home("b").member.id, given: 0n, fee: 0n, carbon: 0n };
+    const ref = { section: SECTIONS.difference };
+    const line = { ref, member: street.home("b").member.id, given: 0n, fee: 0n, carbon: 0n };
     const differences = [
       { ...line, kind: "bought", received: 50n, amount: -10_000n },
       { ...line, kind: "supplier-bought", received: -50n, amount: 0n, direct: 16_000n },

@@ -34,12 +34,12 @@ test("leads to a proposal, and to a member once that is carried", () =>
   ));
 
 test("the required majority is typed as a fraction or in percent, and a time with its unit", async () => {
-  assert.equal(councilInGenesis({ share: "75%", openFor: "36h" }, 900_000), {
+  assert.equal(councilInGenesis({ majority: "75%", openFor: "36h" }, 900_000), {
     constitution: { share: [75, 100], period: 144 },
   });
   const slips = [
-    ...["0.66", "66", "1/3", "0/0", "101%", ""].map((share) => ({ share })),
-    ...["7", "45m", "31d"].map((openFor) => ({ share: "1/2", openFor })),
+    ...["0.66", "66", "1/3", "0/0", "101%", ""].map((majority) => ({ majority })),
+    ...["7", "45m", "31d"].map((openFor) => ({ majority: "1/2", openFor })),
     { openFor: "1d" },
   ];
   for (const flags of slips) await failsWith(() => councilInGenesis(flags, 900_000), "CLI_USAGE");

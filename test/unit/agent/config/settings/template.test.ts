@@ -96,6 +96,7 @@ test("has a variable for every setting outside the lines", () => {
       "EDSO_NOTIFY_TOKEN_FILE",
       "EDSO_NOTIFY_AFTER_MINUTES",
       "EDSO_NOTIFY_NEIGHBOURS",
+      "EDSO_HOURLY_PRICES",
       "EDSO_PRICE_SERVICE_URL",
       "EDSO_PRICE_SERVICE_SECOND_URL",
       "EDSO_REGION_URL",
