@@ -83,11 +83,16 @@ export class Homes implements Meters {
     return [{ member, interval: intervalIndex(outage.to - 1), content }];
   }
 
-  /** The sun does not shine during an outage on a site, so the house buys the silent flat's energy from the supplier. */
+  /**
+   * The sun does not shine during an outage on a site, so the house buys the silent flat's energy from the supplier.
+   * In a street, a silent home with a roof uses nothing, so the oracle needs no estimate of its own use.
+   */
   #flows(homes: readonly number[], outage: Outage | undefined): readonly Flow[] {
     const draw = this.#draw;
     const { kind, isByRegisters } = this.#plan;
     const used = HOME_NAMES.map(() => draw.whole(500, 4_000));
+    if (kind === "street" && outage !== undefined && SOLAR_HOMES.includes(outage.home)) used[outage.home] = 0;
+
     const isDark = isByRegisters || (kind === "site" && outage !== undefined);
     const seller = draw.chance(0.4) && !isDark ? draw.one(SOLAR_HOMES) : undefined;
     const generated = used.reduce((sum, one) => sum + one, draw.whole(0, 20_000));
