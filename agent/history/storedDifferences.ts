@@ -58,6 +58,19 @@ export async function improvableDifferences(
   });
 }
 
+/** Returns the heights that have a result. With `isAudit`, each file is read, and a damaged one does not count. */
+export async function storedHeights(
+  store: DifferenceStore,
+  { isAudit, pace }: { readonly isAudit?: boolean; pace(): Promise<void> },
+): Promise<ReadonlySet<number | undefined>> {
+  const heights = new Set<number | undefined>();
+  for (const name of await store.names()) {
+    if (isAudit) await pace();
+    if (!isAudit || store.read(name) !== null) heights.add(parsedName(name)?.height);
+  }
+  return heights;
+}
+
 /** Removes the results whose blocks are pruned, because they hold the neighbours' energy, and unfinished files. */
 export async function removePrunedDifferences(
   store: DifferenceStore,

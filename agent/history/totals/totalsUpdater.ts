@@ -116,6 +116,7 @@ export class TotalsUpdater {
       ...this.#modules,
       head,
       finalBlocks: this.#finalBlocks,
+      isAudit: this.#isFirstPass,
       nextInterval,
       hasRecords: records !== null,
       block: (at) => store.block(at),

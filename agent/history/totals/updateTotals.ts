@@ -8,8 +8,8 @@ import { type BlockHeader, blockHash } from "../../core/ledger/blocks/block.ts";
 import { withArchive } from "../../core/ledger/reports/archive.ts";
 import { keysOf } from "../../core/ledger/reports/streetHistory.ts";
 import { DAY_MS } from "../../core/units.ts";
-import { improvableDifferences, removePrunedDifferences } from "../storedDifferences.ts";
-import { AccountTotalsBuilder } from "./accountTotals.ts";
+import { improvableDifferences, removePrunedDifferences, storedHeights } from "../storedDifferences.ts";
+import { type AccountTotals, AccountTotalsBuilder, finalEntriesIn } from "./accountTotals.ts";
 import { gapsIn } from "./gaps.ts";
 import type { Heights } from "./heldChain.ts";
 import { HouseholdTotalsBuilder } from "./householdTotals.ts";
@@ -24,6 +24,8 @@ export type UpdateModules = TotalsSource & {
   readonly nextInterval: number;
   /** True if the street has terms for records. Each day then gets a list of its records. */
   readonly hasRecords?: boolean;
+  /** True if the pass also looks for damaged results of the final settlement. */
+  readonly isAudit?: boolean;
   /** Called between two small steps. It may wait, or throw to end the pass. */
   readonly pace: () => Promise<void>;
 };
@@ -69,6 +71,8 @@ class Pass {
       ({ first, last }) => !improvable.some(({ height }) => first <= height && height <= last),
     );
 
+    await this.#restoreDifferences();
+
     // Newer gaps come first. Within a gap the oldest day comes first, because each day begins where the last one ended.
     for (const range of [whole, ...pruned.toReversed()])
       for (const gap of gapsIn(range, valid).toReversed()) await this.#fill(gap);
@@ -102,6 +106,22 @@ class Pass {
       for (const file of day) this.#kept.add(fileName(file ?? own));
     }
     return valid;
+  }
+
+  /** Computes lost results of the final settlement again now, because the blocks that they need are pruned before their own. */
+  async #restoreDifferences(): Promise<void> {
+    const { differences, files, pace } = this.#modules;
+    const { chain, accounts } = this.#opened;
+    if (differences === undefined) return;
+
+    const stored = await storedHeights(differences, this.#modules);
+    for (const file of accounts) {
+      await pace();
+      const totals = files.read<AccountTotals>(file);
+      const entries = totals === null ? [] : finalEntriesIn(totals, chain.whole);
+      const lost = entries.filter(({ kind, height }) => kind === "difference" && !stored.has(height));
+      for (const at of new Set(lost.map(({ height }) => height))) await chain.provenBlock(at);
+    }
   }
 
   async #fill({ first, last }: Heights): Promise<void> {

@@ -1,5 +1,5 @@
 /** How a gateway stores the results of the final settlement, and what is left of them after pruning. */
-import { readdirSync, writeFileSync } from "node:fs";
+import { readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -46,7 +46,7 @@ function gatewayIn(directory) {
 
   return {
     disk,
-    update: (base = store.base) =>
+    update: (base = store.base, more = {}) =>
       updateTotals({
         ...shared,
         history,
@@ -55,6 +55,7 @@ function gatewayIn(directory) {
         files: new TotalsFiles(directory),
         self: "ben",
         pace: async () => {},
+        ...more,
       }),
     prune: () =>
       pruneOldest(
@@ -113,5 +114,23 @@ test("a damaged result is computed again", () =>
       writeFileSync(join(directory, "differences", name), "damaged");
     assert.equal(await gateway.read(3), expected[2].final);
   }));
+
+for (const [loss, lose, isAudit] of [
+  ["deleted", (path) => rmSync(path), false],
+  ["damaged", (path) => writeFileSync(path, "damaged"), true],
+] as const)
+  test(`a ${loss} result is stored again before its blocks are pruned`, () =>
+    withTemporaryDirectory(async (directory) => {
+      const gateway = gatewayIn(directory);
+      // The last day is over, so that its totals are written and its blocks are not read again.
+      const more = { nextInterval: head.nextInterval + 100_000, isAudit };
+      await gateway.update(0, more);
+      for (const name of readdirSync(join(directory, "differences")))
+        lose(join(directory, "differences", name));
+
+      await gateway.update(0, more);
+      await gateway.prune();
+      assert.equal(await gateway.read(258), expected[257].final);
+    }));
 
 test.run();
