@@ -19,7 +19,7 @@ export const finalSettlement = z.object({
   openingMicroCoins: z
     .string()
     .optional()
-    .describe("The differences in the opening balance of a first bill."),
+    .describe("The differences of the time before the period that has no bill."),
   hasDifferences: z
     .literal(true)
     .optional()
@@ -28,7 +28,7 @@ export const finalSettlement = z.object({
     .literal(true)
     .optional()
     .describe(
-      "Present if some late energy keeps the ledger's prices, because the treasurer lacked its blocks.",
+      "Present if some late energy keeps the ledger's prices, because the treasurer lacked its blocks. A later bill settles it once they have arrived.",
     ),
   isProvisional: z
     .literal(true)

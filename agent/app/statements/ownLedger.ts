@@ -101,6 +101,10 @@ export class OwnLedger {
     const { height: at, blockHash, base } = this.head;
     if (head.base < base) return false;
     if (at === 0 || head.blockHash === blockHash) return true;
+
+    // A bill that has arrived since can move the start of the final settlement.
+    const sinceMs = this.#finalSinceMs;
+    if (sinceMs !== null && sinceMs !== finalSinceMsOf(await this.#bills(this.keys))) return false;
     return (await this.#agent.block(height(at)))?.blockHash === blockHash;
   }
 

@@ -6,11 +6,14 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { documentOf } from "../../../agent/app/accounts/bills/documentOf.ts";
 import { issueBills } from "../../../agent/app/accounts/bills/issueBills.ts";
+import { differencesIn } from "../../../agent/app/accounts/street/billedBlocks.ts";
 import { streetAccounting } from "../../../agent/app/accounts/street/streetAccounting.ts";
 import { readStreetAccounts } from "../../../agent/app/accounts/street/streetAccounts.ts";
 import { agentSource } from "../../../agent/app/ledger/source.ts";
 import { parseLineRef } from "../../../agent/core/ledger/reports/lineRef.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
+import { TotalsFiles } from "../../../agent/history/totals/totalsFiles.ts";
+import { updateTotals } from "../../../agent/history/totals/updateTotals.ts";
 import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
 import { hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { dated, euros, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
@@ -43,6 +46,22 @@ async function checked({ edso, directory }, { standing: _, ...bill }) {
 /** Pays a bill, which also posts what the bills have beyond the ledger. */
 function payBill({ pay }, { figures, terms }) {
   return pay(dated(day(5), entryOf(euros(figures.dueCents), transactionOf(terms.reference))));
+}
+
+async function accountingOf({ billed, directory }) {
+  const agent = agentClient(join(directory, "agent.sock"));
+  const place = { context: billed.street.context, dataDirectory: directory, env: {}, nowMs: Date.now };
+  return streetAccounting(await readStreetAccounts({ ...place, agent, ledger: agentSource(agent) }));
+}
+
+/** Issues the bill of account 1 in the form of release 0.5.0. */
+async function issuedEarlier(treasurer, billedDays) {
+  const accounting = await accountingOf(treasurer);
+  const period = accounting.periodOf(billedDays);
+  const [{ bill }] = (await accounting.planBills({ period, named: ["1"], corrects: false })).bills;
+  const { finalSettlement: _, ...earlier } = bill;
+  await issueBills(accounting, bill.ledger.chainId, [{ standing: "new", bill: earlier }]);
+  return earlier;
 }
 
 const twin = {};
@@ -137,23 +156,59 @@ test("a first bill opens with the differences of the time before it", () =>
         (await bills(`--all ${days(4, 5)}`)).map((bill) => [bill.standing, bill.figures.dueMicroCoins]),
         twin.bills.map(({ figures }) => [standing, figures.dueMicroCoins]),
       );
+
+    // The differences were booked on 3 March, which still has no bill.
+    await bills(`--all ${days(1, 2)}`);
+    assert.equal(
+      (await bills(`--all ${days(4, 5)} --correct`)).map((bill) => [
+        bill.standing,
+        bill.figures.dueMicroCoins,
+      ]),
+      twin.bills.map(({ figures }) => ["issued", figures.dueMicroCoins]),
+    );
+  }, LATE));
+
+test("the daily totals name the blocks with an account's differences", () =>
+  withTreasurer(async (treasurer) => {
+    const accounting = await accountingOf(treasurer);
+    const { source, context, head } = accounting.street.ledger;
+    const files = new TotalsFiles(treasurer.directory);
+    const ledger = { ...source, context, head: { height: head.height, base: 0 } };
+    await updateTotals({
+      ...ledger,
+      files,
+      self: "dep1",
+      nextInterval: head.nextInterval,
+      pace: async () => {},
+    });
+
+    const owed = async () => (await accounting.overview()).accounts.map(({ dueCents }) => dueCents);
+    const punctual = twin.bills.map(({ figures }) => figures.dueCents);
+    assert.equal(await owed(), punctual);
+
+    // The second block is the first of 2 March. It has no difference, so nothing reads it.
+    const { block } = source;
+    Object.assign(source, {
+      blocks: undefined,
+      block: (at) => (at === 2 ? assert.unreachable() : block(at)),
+    });
+    const unconcerned = { keys: new Set(), from: hourAt(day(1)), to: head.nextInterval };
+    assert.equal(await differencesIn(accounting.street, [unconcerned]), []);
   }, LATE));
 
 test("a period that was billed without the final settlement is not repriced anywhere", () =>
   withTreasurer(
     async (treasurer) => {
-      const { billed, directory, bills, ok, state } = treasurer;
+      const { bills, ok, state } = treasurer;
 
-      // The bill of account 1 gets the form of release 0.5.0. That home has no difference in the hour.
-      const agent = agentClient(join(directory, "agent.sock"));
-      const place = { context: billed.street.context, dataDirectory: directory, env: {}, nowMs: Date.now };
-      const accounting = streetAccounting(
-        await readStreetAccounts({ ...place, agent, ledger: agentSource(agent) }),
-      );
-      const period = accounting.periodOf({ from: day(1), to: day(4) });
-      const [{ bill }] = (await accounting.planBills({ period, named: ["1"], corrects: false })).bills;
-      const { finalSettlement: _, ...earlier } = bill;
-      await issueBills(accounting, bill.ledger.chainId, [{ standing: "new", bill: earlier }]);
+      const received = [];
+      const dashboard = dashboardQueries(treasurer.billed, treasurer.directory, "dep3", received);
+      const shownDifferences = async () =>
+        (await dashboard.sums([hourAt(day(1)), hourAt(day(4))])).periods[0].differences;
+      assert.ok(await shownDifferences());
+
+      // The home of account 1 has no difference in the hour.
+      const earlier = await issuedEarlier(treasurer, { from: day(1), to: day(4) });
       assert.match(
         (await checked(treasurer, earlier)).out,
         /matches the ledger.*does not include the final/s,
@@ -165,6 +220,10 @@ test("a period that was billed without the final settlement is not repriced anyw
         (await bills(`2 3 ${days(1, 4)} --correct`)).map(({ standing }) => standing),
         ["issued", "issued"],
       );
+
+      received.push(issued[1]);
+      await treasurer.billed.nextBlock();
+      assert.is(await shownDifferences(), undefined, "the dashboard follows a bill without a restart");
 
       const balances = ["dep2", "dep3"].map((name) => state().money.accounts.get(memberIdOfKey(name)));
       const next = await bills(`2 3 ${days(4, 5)}`);
@@ -180,6 +239,25 @@ test("a period that was billed without the final settlement is not repriced anyw
       assert.not.match(await ok(`statement ${days(1, 5)} --member dep2`), "final:");
     },
     { ...LATE, planted: { ...planted, [`dep1 ${hourAt(HOUR)}`]: [0, 0] } },
+  ));
+
+test("late energy before the start of the final settlement can be credited on a bill that ends after it", () =>
+  withTreasurer(
+    async (treasurer) => {
+      const { sign, use, jumpTo, bills, ok } = treasurer;
+      await sign("tariff set --from 2026-06-22 --supplier-sells 0.62", 2);
+      await use("2026-06-23", { dep2: 100 });
+      await jumpTo("2026-06-25");
+      await issuedEarlier(treasurer, { from: "2026-06-20", to: "2026-06-24" });
+      const period = "2 --from 2026-06-20 --to 2026-06-25";
+      await bills(period);
+
+      // A third of the outage had the price of 0.62 instead of 0.32, so the mean is about 0.42.
+      const said = (await ok(`bill ${period} --draft`)).replace(/\s+/g, " ");
+      assert.ok(Math.abs(Number(/pays (\S+) more for late energy/.exec(said)?.[1]) - 20) < 1.5, said);
+      await ok("books adjust 2 --bill 2 --late-energy --yes");
+    },
+    { from: "2026-06-20", until: "2026-06-20 02:00" },
   ));
 
 /** Returns the transaction that gives the street another answer about sharing from 3 March on. */

@@ -81,6 +81,7 @@ export function mayHaveOtherTerms(inputs: BillInputs, part: Part, chain: BillCha
 
   return (
     pieces !== undefined ||
+    kept.finalSettlement?.isIncomplete === true ||
     !isDeepStrictEqual(ratesFor(settings), kept.rates) ||
     hasOtherSeller(kept, inputs.bankDetails?.[kept.account], part) ||
     !isDeepStrictEqual(adjustmentsToday(kept, inputs), kept.figures.lines.filter(isEntered)) ||

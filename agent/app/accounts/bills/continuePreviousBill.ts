@@ -71,11 +71,7 @@ export async function continuePreviousBill(part: Part, unchained: Bill, pass: Ch
   ];
 
   // Without a ledger, no balance shows whether the time has charges.
-  // Nor does the ledger's balance show a former member's differences, which a run for that time would have billed.
-  const mayHaveDifferences =
-    previous?.finalSettlement?.isProvisional && source.issued.within(gap).length === 0;
-  const mayHaveCharges =
-    before && (!draft.ledger || before.rest !== 0n || fee.length > 0 || mayHaveDifferences);
+  const mayHaveCharges = before && (!draft.ledger || before.rest !== 0n || fee.length > 0);
   // Before an account's first bill, only the time since the last excluded one is added.
   const leftOut = without(gap, excluded).filter(
     ({ from, to }) => from >= source.since && (previous || to === gap.to),

@@ -86,7 +86,9 @@ export async function lateChanges(
     const isCompared = !isExplained() || earlier.toCompare.has(bill.number);
     const lacking = isCompared ? await earlier.lacking(bill, bills) : [];
     lines.unshift(...lacking);
-    rest -= amountOf(lacking.flatMap(({ line }) => (isOwnLine(line) ? [] : line)));
+    // The ledger's balance does not show the differences that a bill lacks.
+    if (!bill.finalSettlement?.isIncomplete)
+      rest -= amountOf(lacking.flatMap(({ line }) => (isOwnLine(line) ? [] : line)));
     if (!continues(bill, bills[at - 1])) break;
   }
   return { movements, lines, rest: draft.ledger && !draft.followsCommunity ? rest : 0n };

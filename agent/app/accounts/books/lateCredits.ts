@@ -36,19 +36,20 @@ export async function lateCreditsOf(
 ): Promise<readonly LateCredit[]> {
   const { settings, intervalMs } = accounting;
 
-  // The final settlement has already replaced the ledger's prices.
+  // From its start on, the final settlement has already replaced the ledger's prices.
+  const endOf = ({ figures, finalSettlement }: Bill) =>
+    Math.min(figures.toMs, finalSettlement?.sinceMs ?? figures.toMs);
   const withLate = bills
-    .filter(({ figures, finalSettlement }) => !finalSettlement || figures.toMs <= finalSettlement.sinceMs)
+    .filter((bill) => bill.figures.fromMs < endOf(bill))
     .filter(({ figures }) => figures.lines.some(({ kind }) => kind === "late"));
   const credited = new Set(
     (await readAdjustments(accounting.dataDirectory)).flatMap(({ outages = [] }) => outages),
   );
   const credits = [];
-  for (const group of groupsOf(withLate, ({ figures }) => `${figures.fromMs} ${figures.toMs}`)) {
-    const { fromMs, toMs } = group[0].figures;
+  for (const group of groupsOf(withLate, (bill) => `${bill.figures.fromMs} ${endOf(bill)}`)) {
     const found = await lateExcessIn(accounting, {
-      from: intervalIndex(fromMs / intervalMs),
-      to: intervalIndex(toMs / intervalMs),
+      from: intervalIndex(group[0].figures.fromMs / intervalMs),
+      to: intervalIndex(endOf(group[0]) / intervalMs),
     });
     const open = found
       .map((one) => ({ ...one, key: `${one.account} ${one.fromMs} ${one.toMs}` }))

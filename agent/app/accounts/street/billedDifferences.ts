@@ -5,6 +5,7 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { awaitedReadings } from "../../../core/ledger/final/awaitedReadings.ts";
 import { FINAL_SETTLEMENT_REVISION, type LateSpan } from "../../../core/ledger/reports/difference.ts";
 import { changeOf } from "../../../core/ledger/reports/statementLine.ts";
@@ -12,12 +13,12 @@ import { oldestOpen } from "../../../core/metering/coverage.ts";
 import { laterInterval } from "../../../core/metering/interval.ts";
 import { readBlocks } from "../../ledger/reader/blocks.ts";
 import { lateEntriesIn, mayHaveLateEnergy } from "../lateExcess.ts";
-import { billedBlocks } from "./billedBlocks.ts";
+import { differencesIn, type WantedTime } from "./billedBlocks.ts";
 import type { PartSums } from "./periodCharges.ts";
 import { openingState, type ReadAccounts } from "./streetAccounts.ts";
 
 /**
- * Adds the differences of the time before an account's first bill, which the ledger's opening balance lacks. The bill
+ * Adds the differences of the unbilled time before each part, which the ledger's opening balance lacks. The bill
  * records them, because their blocks are pruned before its own.
  *
  * @param billed the parts that have a bill or get one
@@ -25,33 +26,34 @@ import { openingState, type ReadAccounts } from "./streetAccounts.ts";
 export async function addOpeningDifferences(
   street: ReadAccounts,
   sums: readonly PartSums[],
-  billed: readonly { readonly account: string; readonly from: number }[],
+  billed: readonly { readonly account: string; readonly from: number; readonly to: number }[],
 ): Promise<void> {
-  const first = sums.filter(
-    ({ part }) => !billed.some(({ account, from }) => account === part.household.account && from < part.from),
-  );
   const add = (own: PartSums, amount: bigint) => {
     own.openingDifferences += amount;
     own.opening += amount;
     own.closing += amount;
   };
-  for (const own of first) add(own, -BigInt(own.part.kept?.finalSettlement?.openingMicroCoins ?? 0));
 
-  const { ledger } = street;
-  const startOf = ({ since, part }: PartSums) =>
-    Math.max(since, part.household.from, ledger.base.nextInterval);
-  const unread = first.filter((own) => !own.part.kept && startOf(own) < own.part.from);
-  if (unread.length === 0) return;
-  const state = await openingState(ledger, Math.min(...unread.map(startOf)));
-  if (!mayHaveLateEnergy(state, ledger.head)) return;
+  const held = street.ledger.base.nextInterval;
+  const unread: (WantedTime & { readonly own: PartSums })[] = [];
+  for (const own of sums) {
+    const { household, kept, from: to } = own.part;
+    const earlier = billed.filter(({ account, from }) => account === household.account && from < to);
+    const from = Math.max(own.since, household.from, ...earlier.map((one) => one.to));
+    if (from >= to) continue;
+    // An issued bill's record holds until an earlier bill takes some of that time.
+    if (kept && (earlier.length === 0 || from < held))
+      add(own, -BigInt(kept.finalSettlement?.openingMicroCoins ?? 0));
+    else if (held < to) unread.push({ own, keys: household.keys, from, to });
+  }
 
-  const blocks = await billedBlocks(street);
-  for await (const { final } of blocks.after(state, Math.max(...unread.map(({ part }) => part.from))))
-    for (const difference of final?.differences ?? []) {
-      const { member, booked } = difference;
-      for (const own of unread.filter(({ part }) => part.household.keys.has(member)))
-        if (own.since <= booked && booked < own.part.from) add(own, changeOf(difference));
-    }
+  const differences = await differencesIn(street, unread);
+  for (const { own, keys, from, to } of unread) {
+    const within = differences.filter(
+      ({ member, booked }) => keys.has(member) && from <= booked && booked < to,
+    );
+    add(own, totalOf(within, changeOf));
+  }
 }
 
 /** Returns {@link pendingAt} for the end of each part. */

@@ -2,23 +2,21 @@
 
 import { totalOf } from "../../../base/totalOf.ts";
 import { isAgentError } from "../../../core/errors.ts";
-import { snapshotAbove } from "../../../core/ledger/chain/snapshotPlan.ts";
 import type { Difference } from "../../../core/ledger/reports/difference.ts";
 import type { Dues } from "../../../core/ledger/reports/dues.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { changeOf } from "../../../core/ledger/reports/statementLine.ts";
 import { type IntervalIndex, intervalIndex } from "../../../core/units.ts";
-import { keptState } from "../../ledger/reader/states.ts";
 import type { IssuedSeries } from "../bills/issuedSeries.ts";
 import { byAccount } from "../books/accountRecords.ts";
 import { conversionSince } from "../books/offLedger.ts";
 import { mayHaveLateEnergy } from "../lateExcess.ts";
-import { billedBlocks } from "./billedBlocks.ts";
+import { differencesIn } from "./billedBlocks.ts";
 import { currentBalance } from "./currentBalance.ts";
 import type { Household } from "./households.ts";
 import { allPayments } from "./paymentsArchive.ts";
 import { sumParts } from "./periodCharges.ts";
-import { balanceWithWaiting, openingState, type StreetAccounts } from "./streetAccounts.ts";
+import { balanceWithWaiting, type StreetAccounts } from "./streetAccounts.ts";
 import { movementOf } from "./streetPayments.ts";
 
 /**
@@ -40,8 +38,7 @@ export async function owedBalances(
 
   const paymentsOf = byAccount(known.payments);
   const balanceAt = balanceReader(street);
-  const billedTo = ({ account, from }: Household) => issued.current(account).at(-1)?.to ?? from;
-  const differences = await differencesSince(street, Math.min(...households.map(billedTo)), times);
+  const differences = await unbilledDifferences(street, issued, times);
   for (const household of households) {
     const entry = issued.current(household.account).at(-1);
     const bill = entry && (await issued.load(entry));
@@ -77,32 +74,18 @@ export async function owedBalances(
   return balances;
 }
 
-/**
- * Returns the differences from an interval on that a bill will include. It reads only the blocks between those
- * snapshots whose states show that late energy was settled.
- */
-async function differencesSince(
+/** Returns the differences that each household's next bills will include. */
+async function unbilledDifferences(
   street: StreetAccounts,
-  from: number,
+  issued: IssuedSeries,
   communityTimes: readonly Period[],
 ): Promise<readonly Difference[]> {
-  const { ledger } = street;
-  const differences: Difference[] = [];
-  let state = await openingState(ledger, from);
-  if (!mayHaveLateEnergy(state, ledger.head)) return differences;
-
-  const blocks = await billedBlocks(street);
-  const isBilled = ({ booked }: Difference) =>
-    booked >= blocks.since && !communityTimes.some((time) => time.from <= booked && booked < time.to);
-  while (state.height < ledger.head.height) {
-    const at = snapshotAbove(state.height);
-    const next = (at < ledger.head.height ? await keptState(ledger, at) : null) ?? ledger.head;
-    if (mayHaveLateEnergy(state, next))
-      for await (const { final } of blocks.after(state, next.nextInterval))
-        differences.push(...(final?.differences.filter(isBilled) ?? []));
-    state = next;
-  }
-  return differences;
+  const unbilled = street.households.map(({ account, keys, from }) => {
+    return { keys, from: issued.current(account).at(-1)?.to ?? from, to: street.state.nextInterval };
+  });
+  return (await differencesIn(street, unbilled)).filter(
+    ({ booked }) => !communityTimes.some(({ from, to }) => from <= booked && booked < to),
+  );
 }
 
 /** The list of accounts must open although the archive of payments is damaged. Its screen reports the damage. */

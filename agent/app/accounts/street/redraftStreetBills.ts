@@ -1,4 +1,7 @@
-/** Computes a street's issued bills again. Its ledger's past never changes, so only their tax and their fee can. */
+/**
+ * Computes a street's issued bills again. Its ledger's past never changes, so only their tax and their fee can, and the
+ * final settlement of a bill that was issued without the blocks for it.
+ */
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { groupsOf } from "../../../base/groupsOf.ts";
@@ -19,14 +22,16 @@ export type StreetRedrafter = {
   redraft(part: Part): Bill | null;
 };
 
-/** Reads only the blocks of those parts that a dated change divides. */
+/** Reads only the blocks of those parts that a dated change divides, or whose final settlement is incomplete. */
 export async function streetRedrafter(
   street: StreetAccounts,
   parts: readonly Part[],
   bankDetails: BankDetailsByAccount,
 ): Promise<StreetRedrafter> {
   const keyOf = ({ account, from, to }: Part) => `${account} ${from} ${to}`;
-  const pieces = parts.flatMap((part) => (isHeld(street, part.from) && part.pieces) || []);
+  const pieces = parts
+    .filter(({ from }) => isHeld(street, from))
+    .flatMap((part) => part.pieces ?? (part.kept?.finalSettlement?.isIncomplete ? [part] : []));
   const charges = new Map<string, ReturnType<typeof streetFigures>>();
   for (const same of groupsOf(pieces, ({ from, to }) => `${from} ${to}`)) {
     const held = same.map((piece) => ({ ...piece, household: householdOf(street, piece.account) }));
@@ -47,7 +52,7 @@ export async function streetRedrafter(
   const redraft = (part: Part) => {
     const { kept } = part;
     if (kept === null || part.hasInferredTerms || !isHeld(street, part.from)) return null;
-    return divided(part, (whole) => taxedAgain(kept, whole, bankDetails));
+    return divided(part, (whole) => taxedAgain({ ...kept, ...charges.get(keyOf(part)) }, whole, bankDetails));
   };
   return { divided, redraft };
 }

@@ -284,37 +284,67 @@ testInDirectory(
   },
 );
 
-testInDirectory(
-  "a former member gets a bill for a difference that arrives after it has left",
-  async (directory) => {
-    const households = HOUSEHOLDS.map((one) =>
-      one.member === ELM ? { ...one, to: day(2), hasLeft: true } : one,
-    );
-    const sale = {
-      member: ELM,
-      kind: "sold",
-      counterparty: OAK,
-      cause: "neighbour-reading",
-      price: 200_000n,
-    };
-    const place = {
-      ref: { height: 3, section: "d", interval: day(1), place: 0 },
-      interval: day(1),
-      booked: day(3),
-    };
-    const amounts = { received: 0n, given: 1_000n, fuels: [], amount: 200_000n, fee: 0n, carbon: 0n };
-    const final = { differences: [{ ...sale, ...place, ...amounts }] };
-    const totals = { corrected: { generated: 0n, consumed: 1_000n } };
-    const plan = {
-      households,
-      head: { members: new Map([[OAK, { coverage: { gaps: [] }, totals }]]) },
-      blocks: [{ residuals: [supplied(ELM, 1_000n)] }, {}, { late: LATE_READING, final }, {}],
-    };
-    await issue(directory, plan, days(1, 3));
+/** A difference that is booked on a day pays a home 20 cents for a kWh of the first day. */
+function finalSale(member, booked) {
+  const sale = { member, kind: "sold", counterparty: ASH, cause: "neighbour-reading", price: 200_000n };
+  const ref = { height: booked, section: "d", interval: day(1), place: 0 };
+  const amounts = { received: 0n, given: 1_000n, fuels: [], amount: 200_000n, fee: 0n, carbon: 0n };
+  return { differences: [{ ...sale, ref, interval: day(1), booked: day(booked), ...amounts }] };
+}
 
-    // The ledger's balance does not show that the third day was left out.
-    assert.equal((await planned(directory, plan, days(4, 5), { named: ["elm"] })).rows, ["new 0002 3 -20"]);
-  },
-);
+const CORRECTED = { corrected: { generated: 0n, consumed: 1_000n } };
+const LATE_HEAD = { members: new Map([[OAK, { coverage: { gaps: [] }, totals: CORRECTED }]]) };
+
+for (const [others, named] of [
+  ["nobody", []],
+  ["its neighbours", ["oak"]],
+])
+  testInDirectory(
+    `a former member gets a bill for a later difference, in a time that was billed to ${others}`,
+    async (directory) => {
+      const households = HOUSEHOLDS.map((one) =>
+        one.member === ELM ? { ...one, to: day(2), hasLeft: true } : one,
+      );
+      const arrival = { late: LATE_READING, final: finalSale(ELM, 3) };
+      const plan = {
+        households,
+        head: LATE_HEAD,
+        blocks: [{ residuals: [supplied(ELM, 1_000n)] }, {}, arrival, {}],
+      };
+      await issue(directory, plan, days(1, 3));
+      if (named.length > 0) await issue(directory, plan, days(3, 4), { named });
+
+      // The ledger's balance does not show that the third day was left out.
+      assert.equal((await planned(directory, plan, days(4, 5), { named: ["elm"] })).rows, ["new 0002 3 -20"]);
+    },
+  );
+
+testInDirectory("the next bill settles what a bill lacked without its blocks, once", async (directory) => {
+  const planWith = (final) => ({
+    head: LATE_HEAD,
+    blocks: [{}, { late: LATE_READING, final }, USUAL, USUAL],
+  });
+  await issue(directory, planWith({ unchecked: [{ member: OAK, from: day(1), to: day(1) }] }), days(1, 3));
+
+  const fetched = planWith(finalSale(OAK, 2));
+  const listed = async () =>
+    (await (await accountingOf(directory, fetched)).differences("all")).map(({ cents }) => cents);
+  assert.equal(await listed(), [-20]);
+
+  const { first, commit } = await planned(directory, fetched, days(3, 4));
+  assert.equal(
+    first.figures.lines.map(({ kind, cents, forBill }) => [kind, cents, forBill]),
+    [
+      ["supplier", 30, undefined],
+      ["sold", -20, 1],
+    ],
+  );
+  await commit();
+  assert.equal(await listed(), []);
+  assert.is((await planned(directory, fetched, days(4, 5))).first.figures.dueCents, 70);
+
+  const corrected = await planned(directory, fetched, days(1, 5), { corrects: true });
+  assert.equal(corrected.rows, ["new 0001 1 10", "new 0001 3 30", "new 0001 4 30"]);
+});
 
 test.run();
