@@ -244,7 +244,7 @@ export const de: Texts = {
     lacksEarlier:
       "Dieses Gateway hat keine Rechnungen für die Zeit direkt vor diesem Zeitraum. Falls welche ausgestellt wurden, stellen Sie sie zuerst aus einer Sicherung wieder her. Sonst werden ihre Nummern erneut vergeben.",
     late: (consumed, generated, accounts) =>
-      `${consumed} Verbrauch und ${generated} Erzeugung wurden nachträglich abgerechnet und nicht gehandelt. Betroffen: ${accounts}.`,
+      `${consumed} Verbrauch und ${generated} Erzeugung wurden nachträglich abgerechnet. Betroffen: ${accounts}.`,
     unread: (names) =>
       `Von ${names} fehlen noch Messwerte. Diese Energie wird abgerechnet, sobald sie eintreffen.`,
     outdated: (bills) =>

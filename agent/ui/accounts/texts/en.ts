@@ -214,7 +214,7 @@ export const en = {
     lacksEarlier:
       "This gateway has no bills for the time just before this period. If any were issued, restore them from a backup first, or their numbers will be used again.",
     late: (consumed: string, generated: string, accounts: string) =>
-      `${consumed} of consumption and ${generated} of generation were settled late, and were not traded. This concerns: ${accounts}.`,
+      `${consumed} of consumption and ${generated} of generation were settled late. This concerns: ${accounts}.`,
     unread: (names: string) =>
       `Some readings of ${names} are still missing. That energy is billed when they arrive.`,
     outdated: (bills: number) =>

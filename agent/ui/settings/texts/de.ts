@@ -33,7 +33,7 @@ export const de: typeof en = {
   more: "Weitere Einstellungen",
   details: "Technische Details",
   restarts:
-    "Beim Speichern startet die Software des Gateways neu. Gemessene Energie geht nicht verloren, das laufende Intervall wird aber nachträglich und ohne Handel abgerechnet.",
+    "Beim Speichern startet die Software des Gateways neu. Gemessene Energie geht nicht verloren, das laufende Intervall wird aber nachträglich abgerechnet.",
   download: (file) => `${file} herunterladen`,
   once: "Diese Angaben enthalten einen Schlüssel und werden nur jetzt angezeigt.",
   ownerOnly: "Diesen Schritt erledigt der Haushalt, angemeldet mit seinem Passwort.",

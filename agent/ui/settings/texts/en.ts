@@ -34,7 +34,7 @@ export const en = {
   more: "More settings",
   details: "Technical details",
   restarts:
-    "Saving restarts the gateway’s software. No metered energy is lost, but the current interval is settled later, without trades.",
+    "Saving restarts the gateway’s software. No metered energy is lost, but the current interval is settled later.",
   download: (file: string) => `Download ${file}`,
   once: "This contains a key and is shown only now.",
   ownerOnly: "The household does this step, signed in with its password.",
