@@ -43,9 +43,8 @@ export async function billedBlocks({
   const isInCommunity = (interval: number) =>
     times?.some(({ from, to }) => from <= interval && interval < to);
 
-  // What flowed in a community stays off the later bills, so they only take back the ledger's correction for it.
-  const isBilled = ({ cause, interval, booked }: Difference) =>
-    cause === "reversal" || !isInCommunity(interval) || isInCommunity(booked);
+  // What flowed in a community stays off the later bills. The ledger's correction for it has moved no money.
+  const isBilled = ({ interval, booked }: Difference) => !isInCommunity(interval) || isInCommunity(booked);
 
   return {
     since,
