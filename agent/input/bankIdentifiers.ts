@@ -26,6 +26,13 @@ export function sepaAreaOf(iban: string): "eea" | "sepa" | null {
   return OUTSIDE_EEA.test(iban) ? "sepa" : null;
 }
 
+/** Returns true if a compact IBAN has the right check digits, whether or not it has its country's form. */
+export function hasIbanCheckDigits(iban: string): boolean {
+  return (
+    /^[A-Z]{2}\d\d[A-Z0-9]+$/.test(iban) && checkDigits(iban.slice(0, 2), iban.slice(4)) === iban.slice(2, 4)
+  );
+}
+
 /** Returns true if a compact BIC has the right form. */
 export function isBic(bic: string): boolean {
   return BIC.test(bic);

@@ -2,10 +2,7 @@
 
 import { ValidationErrorsIBAN, validateIBAN } from "ibantools";
 
-/**
- * Returns true if a compact IBAN has its country's form and the right check digits. National check digits are not
- * required, so that every IBAN in stored settings stays valid.
- */
+/** Returns true if a compact IBAN has its country's form and the right check digits. National check digits are not required. */
 export function isIban(iban: string): boolean {
   const { errorCodes } = validateIBAN(iban);
   return errorCodes.every((code) => code === ValidationErrorsIBAN.WrongAccountBankBranchChecksum);

@@ -5,7 +5,7 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import { compactIdentifier, isBic, isMandateId } from "../../input/bankIdentifiers.ts";
+import { compactIdentifier, hasIbanCheckDigits, isBic, isMandateId } from "../../input/bankIdentifiers.ts";
 import { isIban } from "../../input/iban.ts";
 import { msg } from "../../input/message.ts";
 import { type AccountsChange, readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
@@ -75,9 +75,11 @@ export function checkBankDetails(
   const email = typed.email.trim();
   const tax = changedTaxFields(before, change);
   const isDate = z.iso.date().safeParse(mandateDate).success;
+  // The countries' forms change with the library's version, and a stored IBAN must stay readable.
+  const isAccepted = iban === compactIdentifier(before?.iban ?? "") ? hasIbanCheckDigits : isIban;
   const checks: readonly (readonly [keyof BankDetails, isValid: boolean, why: string])[] = [
     ["holder", TENANT_TEXT.test(holder), msg`the account holder must be one line of at most 160 characters`],
-    ["iban", iban === "" || isIban(iban), msg`the IBAN has the wrong length or wrong check digits`],
+    ["iban", iban === "" || isAccepted(iban), msg`the IBAN has the wrong length or wrong check digits`],
     ["bic", bic === "" || isBic(bic), msg`a BIC has 8 or 11 letters and digits`],
     [
       "mandateId",

@@ -9,7 +9,11 @@ import {
 } from "../../../../../agent/app/accounts/recipients.ts";
 import { readEntry } from "../../../../../agent/config/stored/accountsHistory.ts";
 import { readBankChanges } from "../../../../../agent/config/stored/bankChangesFile.ts";
-import { NO_BANK_DETAILS, readBankDetails } from "../../../../../agent/config/stored/bankDetailsFile.ts";
+import {
+  checkBankDetails,
+  NO_BANK_DETAILS,
+  readBankDetails,
+} from "../../../../../agent/config/stored/bankDetailsFile.ts";
 import { readTenants } from "../../../../../agent/config/stored/tenantsFile.ts";
 import { SHORT_CODE_BYTES, shortCodeOf } from "../../../../../agent/core/membership/shortCode.ts";
 import { withAccountsFolder } from "../../../../support/accounts/accountsFolder.ts";
@@ -146,5 +150,17 @@ test("the parts of a name and of an address are joined without the empty ones", 
     address: "Oak Road 1, 8000 Zürich",
   });
 });
+
+test("a stored IBAN needs only its check digits, and a new one also needs its country's form", () =>
+  withAccountsFolder(async (folder) => {
+    // The letter O stands for a zero, and the check digits happen to fit.
+    const mistyped = { ...NO_BANK_DETAILS, iban: "DE1537040044053201300O" };
+    folder.write("accounts/bank-details.json", { "0001": mistyped, "0002": BANK });
+    assert.equal(await readBankDetails(folder.dataDirectory), { "0001": mistyped, "0002": BANK });
+    assert.is(checkBankDetails(BANK, mistyped, "2027-01-31").kind, "reject");
+
+    folder.write("accounts/bank-details.json", { "0001": { iban: IBAN.replace("89", "98") } });
+    await failsWith(() => readBankDetails(folder.dataDirectory), "CLI_FILE_UNREADABLE");
+  }));
 
 test.run();
