@@ -172,7 +172,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "input-imports",
     from: /^agent\/input\//,
-    may: [/^agent\/((core|files|input)\/|base\/pausable\.ts$)/, /^node:(fs|zlib)$/, NPM],
+    may: [/^agent\/((core|files|input)\/|base\/pausable\.ts$)/, /^node:(buffer|fs|zlib)$/, NPM],
   },
   {
     rule: "app-imports",

@@ -75,14 +75,30 @@ test("Unicode is read with and without a byte-order mark", () => {
   }
 });
 
-test("the first umlaut may lie anywhere in a large file", () => {
-  const text = `${"name;1\n".repeat(50_000)}Müller;2\n`;
-  for (const bytes of [Buffer.from(text), savedIn("windows-1252", text)])
-    assert.ok(tableText("t.csv", bytes) === text);
-});
+const NAMES = [
+  ["utf-8", "Jiří Müller\n"],
+  ["windows-1252", "João Simões\nInês Gonçalves\n"],
+  ["windows-1250", "Jiří Dvořák\nVěra Černá\n"],
+] as const;
+const SURROUNDINGS = {
+  "far down in a large file": ["name;1\n".repeat(50_000), ""],
+  "below a title that begins like a bitmap": ["BMW estate\n", ""],
+  "below a heading that begins like a Windows program": ["MZ number\n", ""],
+  "before the end-of-file character of DOS": ["name\n", "\u001a"],
+};
 
-test("a short list that ends in the end-of-file character of DOS keeps its umlauts", () => {
-  assert.is(tableText("t.csv", savedIn("windows-1252", "name\nMüller\n\u001a")), "name\nMüller\n");
+for (const [where, [before, after]] of Object.entries(SURROUNDINGS))
+  test(`names keep their accents ${where}`, () => {
+    for (const [encoding, names] of NAMES) {
+      const text = before + names + after;
+      const bytes = encoding === "utf-8" ? Buffer.from(text) : savedIn(encoding, text);
+      assert.ok(tableText("t.csv", bytes) === before + names, encoding);
+    }
+  });
+
+test("a byte-order mark holds for a file to which a row in a code page was added", () => {
+  const bytes = Buffer.concat([Buffer.from("\ufeffname\nJürgen\n"), savedIn("windows-1252", "Käthe")]);
+  assert.is(tableText("t.csv", bytes), "name\nJürgen\nK\ufffdthe");
 });
 
 test("the report names a guessed encoding, with the words that would be different in the other", () => {
