@@ -3,6 +3,7 @@
 import { pause, withPauses } from "../../base/pausable.ts";
 import { toHex } from "../../core/bytes.ts";
 import { decodeText } from "../../files/textEncoding.ts";
+import { detectEncoding } from "../detectEncoding.ts";
 import { msg } from "../message.ts";
 import { cellsOf, MAX_TITLE_ROWS, SEPARATORS, tableText } from "../tableFile.ts";
 import type { SheetRow, StreamedSheet } from "../workbook.ts";
@@ -19,6 +20,17 @@ const CELLS_PER_PAUSE = 4_000;
 const OLD_WORKBOOK = "d0cf11e0";
 /** The cells of a line without these need no unquoting or trimming. */
 const QUOTE_OR_SPACE = /["\s]/;
+/** The units that differ between Windows-1252 and Windows-1250, each after what the wrong code page makes of it. */
+const MISREAD_UNITS: Readonly<Record<string, string>> = {
+  Ł: "£",
+  "˘": "¢",
+  řre: "øre",
+  Řre: "Øre",
+  mł: "m³",
+  "z³": "zł",
+  Kè: "Kč",
+};
+const MISREAD_UNIT = new RegExp(`(?<!\\p{L})(${Object.keys(MISREAD_UNITS).join("|")})(?![\\p{L}.])`, "gu");
 
 /** A row that is not empty, and the line in which it begins. */
 export type Row = { readonly line: number; readonly cells: readonly string[] };
@@ -43,7 +55,7 @@ export type Sheets = { readonly sheets: readonly Sheet[]; readonly createdMs: nu
 /** Opens a file. It refuses other kinds of file by their name. */
 export async function sheetsOf(file: SeriesFile, bytes: Uint8Array): Promise<Sheets> {
   refuseOtherFile(file, bytes);
-  if (!isZip(bytes)) return { sheets: [textSheet(file, tableText(file.name, bytes))], createdMs: null };
+  if (!isZip(bytes)) return { sheets: [textSheet(file, textOf(file, bytes))], createdMs: null };
 
   const { streamWorkbook } = await import("../workbook.ts");
   const workbook = await withPauses(streamWorkbook(bytes, file.refuseArchive, file.onProgress));
@@ -98,6 +110,15 @@ export function textSheet(file: SeriesFile, text: string): Sheet {
 
 export function isFilled(cells: readonly string[]): boolean {
   return cells.some((cell) => cell !== "");
+}
+
+/** A unit is often the only word outside ASCII. That is too little to guess a code page, and the amounts depend on it. */
+function textOf(file: SeriesFile, bytes: Uint8Array): string {
+  const encoding = detectEncoding(bytes);
+  const text = tableText(file.name, bytes, encoding);
+  return encoding.startsWith("utf")
+    ? text
+    : text.replace(MISREAD_UNIT, (unit) => MISREAD_UNITS[unit] ?? unit);
 }
 
 /** With the wrong separator a quote may seem to be open, so such a line is only left out. */

@@ -10,6 +10,7 @@ import {
 import { ConfigError, faultText } from "../../../../../agent/input/configError.ts";
 import { fixedZone } from "../../../../../agent/input/timestamps.ts";
 import { listWorkbookOf } from "../../../../support/accounts/bankFiles.ts";
+import { savedIn } from "../../../../support/base/codePages.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 
 const test = suite("file of market prices");
@@ -330,5 +331,20 @@ test("the columns that are not used are named", () =>
     const { timeColumns, ignored } = await readPriceFile(join(directory, "p.csv"), STREET);
     assert.equal([timeColumns, ignored], [["start"], ["Wind [MWh]", "column 4"]]);
   }));
+
+test("a unit or a currency in a Windows code page counts, although one letter cannot show which code page it is", async () => {
+  for (const [codePage, unit, price, currency] of [
+    ["windows-1252", "øre/kWh", "9,5", "NOK"],
+    ["windows-1252", "¢/kWh", "9,5", "USD"],
+    ["windows-1252", "£/MWh", "95", "GBP"],
+    ["windows-1250", "zł/MWh", "95", "PLN"],
+    ["windows-1250", "Kč/MWh", "95", "CZK"],
+  ] as const)
+    for (const heading of [`Price (${unit})`, `Pris ${unit}`, `Cena [${unit}]`]) {
+      const file = savedIn(codePage, `Time;${heading}\n2027-01-02 18:00;${price}\n2027-01-02 18:15;0\n`);
+      assert.equal(await read(file, { currency }), ["01-02T17:00 15 95000", "01-02T17:15 15 0"]);
+      if (currency !== "USD") assert.match((await read(file)).join(), "the street's currency is EUR");
+    }
+});
 
 test.run();
