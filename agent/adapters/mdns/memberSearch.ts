@@ -8,6 +8,7 @@
 import { createHash } from "node:crypto";
 import { networkInterfaces } from "node:os";
 import { Bonjour } from "bonjour-service";
+import { backOff } from "../../base/backOff.ts";
 import { onTick } from "../../base/ticks.ts";
 import { addressAt } from "../../core/membership/publicAddress.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
@@ -75,7 +76,7 @@ export class MemberSearch {
   #open = new Map<unknown, string>();
   #wanted: ReadonlySet<string> = new Set();
   #ownHosts: readonly string[] = [];
-  #pauseMs = CHECK_MS;
+  #retries = 0;
   #askAtMs = 0;
   #answerAtMs = 0;
   #cancel: Cancel = () => {};
@@ -111,8 +112,8 @@ export class MemberSearch {
     const hasLostOne = wanted.some((peerId) => !this.#wanted.has(peerId));
     this.#wanted = new Set(wanted);
     if (!hasLostOne && this.#clock.monotonicMs() < this.#askAtMs) return;
-    this.#pauseMs = hasLostOne ? CHECK_MS : Math.min(MAX_PAUSE_MS, 2 * this.#pauseMs);
-    this.#askAtMs = this.#clock.monotonicMs() + this.#pauseMs;
+    this.#retries = hasLostOne ? 0 : this.#retries + 1;
+    this.#askAtMs = this.#clock.monotonicMs() + backOff(this.#retries, CHECK_MS, MAX_PAUSE_MS);
     this.#open = new Map(wanted.map((peerId) => [memberServiceName(peerId), peerId]));
     const questions = wanted.map((peerId) => ({ name: memberServiceName(peerId), type: "SRV" }));
     while (questions.length > 0) this.#socket.query({ questions: questions.splice(0, QUESTIONS_A_PACKET) });

@@ -4,7 +4,13 @@
  * @source docs/reference/protocol/records.md, "External storage"
  */
 import { AwsV4Signer } from "aws4fetch";
-import { isAgentError } from "../../core/errors.ts";
+import {
+  type HttpRequest,
+  readResponse,
+  sendRequest,
+  urlBelow,
+  withTimeLimit,
+} from "../../base/httpRequest.ts";
 import { hashOf } from "../../core/hash.ts";
 import { cidOf, MAX_RECORD_BYTES } from "../../core/records/entry.ts";
 import { RecordsError } from "../../core/records/recordsError.ts";
@@ -34,11 +40,19 @@ export function objectStore(
   stopped: AbortSignal,
 ): ExternalStore {
   const ask = async (method: string, name: string, content?: Uint8Array) => {
-    const body = content === undefined ? null : new Uint8Array(content);
     const headers = { "x-amz-content-sha256": hashOf(content ?? new Uint8Array()) };
     const login = { accessKeyId, secretAccessKey: await secret(), region, service: "s3" };
-    const signed = await new AwsV4Signer({ ...login, url: below(url, name), method, headers }).sign();
-    return sendRequest(`${signed.url}`, { method, headers: signed.headers, body }, stopped);
+    const signed = await new AwsV4Signer({
+      ...login,
+      url: urlBelow(url, `/${name}`),
+      method,
+      headers,
+    }).sign();
+    return askStore(
+      `${signed.url}`,
+      { method, headers: Object.fromEntries(signed.headers), body: content },
+      stopped,
+    );
   };
   return {
     url,
@@ -59,14 +73,12 @@ export function objectStore(
  * from an IPFS node and such a copy cannot be erased.
  */
 export function ipfsNode(url: string, stopped: AbortSignal): ExternalStore {
-  const ask = (command: string, body: FormData | null = null) =>
-    sendRequest(below(url, `api/v0/${command}`), { method: "POST", body }, stopped);
+  const ask = (command: string, form: HttpRequest = {}) =>
+    askStore(urlBelow(url, `/api/v0/${command}`), { method: "POST", ...form }, stopped);
   return {
     url,
     put: async ({ keyEnvelope, block }) => {
-      const form = new FormData();
-      form.append("data", new Blob([new Uint8Array(block)]));
-      const answer = await ask("block/put?cid-codec=raw&mhtype=sha2-256&pin=true", form);
+      const answer = await ask("block/put?cid-codec=raw&mhtype=sha2-256&pin=true", formWith(block));
       if (!answer.includes(`${cidOf(keyEnvelope.body.entry.digest)}`))
         throw new RecordsError("RECORDS_STORE", { why: "the store did not respond with the block's CID" });
     },
@@ -87,43 +99,35 @@ export function ipfsNode(url: string, stopped: AbortSignal): ExternalStore {
   };
 }
 
-function below(url: string, path: string): string {
-  return `${url.replace(/\/+$/, "")}/${path}`;
+/** Wraps a block as a form's file. The boundary is the block's hash, which the block cannot contain. @source RFC 7578 */
+function formWith(block: Uint8Array): HttpRequest {
+  const boundary = hashOf(block);
+  const disposition = 'Content-Disposition: form-data; name="data"; filename="blob"';
+  const head = `--${boundary}\r\n${disposition}\r\nContent-Type: application/octet-stream\r\n\r\n`;
+  return {
+    headers: { "content-type": `multipart/form-data; boundary=${boundary}` },
+    body: Buffer.concat([Buffer.from(head), block, Buffer.from(`\r\n--${boundary}--\r\n`)]),
+  };
 }
 
-/** Sends one request. Redirects are not followed, so only the configured address is contacted. */
-async function sendRequest(url: string, init: RequestInit, stopped: AbortSignal): Promise<Buffer> {
-  const late = new AbortController();
-  const timer = setTimeout(() => late.abort(), REQUEST_TIMEOUT_MS);
-  try {
-    const response = await fetch(url, {
-      ...init,
-      redirect: "manual",
-      signal: AbortSignal.any([stopped, late.signal]),
-    });
-    const body = await bodyOf(response);
-    if (response.ok) return body;
-    const errorCode = /(?:<Code>|"Message":")([\w ]{1,60})/.exec(body.toString("latin1"))?.[1] ?? "";
-    throw new RecordsError("RECORDS_STORE", {
-      why: `the store responded with status ${response.status} ${errorCode}`.trim(),
-    });
-  } catch (cause) {
-    throw isAgentError(cause)
-      ? cause
-      : new RecordsError("RECORDS_STORE", { why: "the store does not respond" }, cause);
-  } finally {
-    clearTimeout(timer);
-  }
-}
+/** Returns the body of a successful response. Redirects are not followed, so only the configured address is contacted. */
+async function askStore(url: string, request: HttpRequest, stopped: AbortSignal): Promise<Buffer> {
+  const { status, body } = await withTimeLimit(
+    { timeoutMs: REQUEST_TIMEOUT_MS, stopped },
+    async (signal) => {
+      const response = await sendRequest(url, { ...request, signal });
+      return { status: response.statusCode ?? 0, body: await readResponse(response, MAX_RECORD_BYTES) };
+    },
+    ({ error }) => {
+      throw new RecordsError("RECORDS_STORE", { why: "the store does not respond" }, error);
+    },
+  );
 
-/** Reads the response body, and stops as soon as it is longer than any block. */
-async function bodyOf({ body }: Response): Promise<Buffer> {
-  const pieces: Uint8Array[] = [];
-  let length = 0;
-  for await (const piece of body ?? []) {
-    pieces.push(piece);
-    length += piece.length;
-    if (length > MAX_RECORD_BYTES) break;
-  }
-  return Buffer.concat(pieces);
+  if (body === null)
+    throw new RecordsError("RECORDS_STORE", { why: "the store sent more than any block has" });
+  if (status >= 200 && status <= 299) return body;
+  const errorCode = /(?:<Code>|"Message":")([\w ]{1,60})/.exec(body.toString("latin1"))?.[1] ?? "";
+  throw new RecordsError("RECORDS_STORE", {
+    why: `the store responded with status ${status} ${errorCode}`.trim(),
+  });
 }

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { readdir, stat } from "node:fs/promises";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { buffer } from "node:stream/consumers";
 import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -24,7 +25,7 @@ import { VISIT_LIMITS } from "../../../agent/adapters/transport/visits/visitors.
 import { toHex } from "../../../agent/core/bytes.ts";
 import { type Hash, hashOf, ZERO_HASH } from "../../../agent/core/hash.ts";
 import { encodeContent, MAX_CONTENT_BYTES, readContent } from "../../../agent/core/records/content.ts";
-import { MAX_RECORD_BYTES } from "../../../agent/core/records/entry.ts";
+import { cidOf, MAX_RECORD_BYTES } from "../../../agent/core/records/entry.ts";
 import { DAY_SECONDS } from "../../../agent/core/records/timeRange.ts";
 import { publicKeyOf, verifySignature } from "../../../agent/core/signature.ts";
 import { accept } from "../../../agent/core/verdict.ts";
@@ -150,7 +151,10 @@ test("a store's redirects are not followed, and its answers are limited in size"
     signal,
   );
   try {
-    assert.ok((await bucket.get(ZERO_HASH)).length > MAX_RECORD_BYTES);
+    assert.match(
+      String(await bucket.get(ZERO_HASH).catch((error) => error.detail.why)),
+      "more than any block",
+    );
     for (const store of [bucket, ipfsNode(url, signal)])
       assert.is(await codeOf(store.remove(ZERO_HASH)), "RECORDS_STORE");
     assert.equal(asked, ["GET /own/CID", "DELETE /own/CID.car", "POST /own/api/v0/pin/rm?arg=CID"]);
@@ -173,6 +177,22 @@ test("a block that Kubo keeps with the status 200 is not taken as removed", asyn
   try {
     assert.match(String(await store.remove(ZERO_HASH).catch((error) => error.detail.why)), "pinned via bafy");
     await store.remove(ZERO_HASH);
+  } finally {
+    server.close().closeAllConnections();
+  }
+});
+
+test("an IPFS node receives a block as the file of a form", async () => {
+  const block = Buffer.concat([randomBytes(1_000), Buffer.from("\r\n--\r\n")]);
+  const server = createServer(async (request, response) => {
+    const form = await new Response(await buffer(request), { headers: request.headers }).formData();
+    response.end(`${cidOf(hashOf(new Uint8Array(await form.get("data").arrayBuffer())))}`);
+  }).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const store = ipfsNode(`http://127.0.0.1:${server.address().port}`, new AbortController().signal);
+  const put = (digest) => codeOf(store.put({ keyEnvelope: { body: { entry: { digest } } }, block }));
+  try {
+    assert.equal([await put(hashOf(block)), await put(ZERO_HASH)], ["none", "RECORDS_STORE"]);
   } finally {
     server.close().closeAllConnections();
   }
