@@ -23,14 +23,9 @@ export type RecordConsent = { readonly inquiryDays: number; readonly regulatorKe
 /** Whether a home must accept the terms before it joins. `in-new-streets` asks only in streets founded with version 5 or later. */
 export type ConsentNeed = boolean | "in-new-streets";
 
-/** Returns true if a street was founded with a protocol version whose releases all show terms. */
-export function isFoundedWithOffers(contracts: Contracts): boolean {
-  return protocolVersionOf(contracts) >= SINCE.inquiries;
-}
-
 /** Returns true if a home must accept the terms of the street whose genesis has these contracts. */
 export function isConsentNeeded(need: ConsentNeed, contracts: Contracts): boolean {
-  return need === "in-new-streets" ? isFoundedWithOffers(contracts) : need;
+  return need === "in-new-streets" ? protocolVersionOf(contracts) >= SINCE.inquiries : need;
 }
 
 /** Returns the offer for a street's terms, or null if the street keeps no records. */

@@ -8,7 +8,7 @@ import { keepOfferedTerms } from "../../../config/stored/recordConsentFiles.ts";
 import { equalBytes } from "../../../core/bytes.ts";
 import type { LedgerContext } from "../../../core/ledger/state/context.ts";
 import { enrolledMember } from "../../../core/membership/enrolment.ts";
-import { chainIdOf, type GenesisBody } from "../../../core/membership/genesis.ts";
+import { chainIdOf } from "../../../core/membership/genesis.ts";
 import { epochsOf, openGenesisFile } from "../../../core/membership/genesisFile.ts";
 import {
   AUTOMATIC_ROUTE,
@@ -18,13 +18,7 @@ import {
   readInvitation,
 } from "../../../core/membership/invitationCode.ts";
 import { isExpired, isPassOf } from "../../../core/membership/pass.ts";
-import {
-  type ConsentNeed,
-  isConsentNeeded,
-  isFoundedWithOffers,
-  recordOfferLines,
-  recordOfferOf,
-} from "../../../core/membership/recordOffer.ts";
+import { type ConsentNeed, isConsentNeeded, recordOfferLines } from "../../../core/membership/recordOffer.ts";
 import {
   encodeJoinRequest,
   type JoinAnswer,
@@ -119,7 +113,7 @@ export async function joinStreet(
   const visit = await reach(options, invitation, routes, request);
   try {
     const { papers, body } = validatePapers(visit, gateway, street);
-    if (isConsentNeeded(needsConsent, body.contracts)) await requireConsent(visit, body, dataDirectory);
+    if (isConsentNeeded(needsConsent, body.contracts)) await requireConsent(visit, dataDirectory);
     const { inviter, address, through } = visit;
     const enrolment = await renewEnrolment(gateway, household, body.microgridId);
     // Write these before the admission, so that a disk error cannot leave the street waiting for a voter that
@@ -205,17 +199,13 @@ async function reach(
   throw new InvitationError(isUnknown ? "INVITATION_UNKNOWN" : "INVITATION_UNREACHABLE", ways.join(", "));
 }
 
-/** Asks for the street's current terms for records. With an older release, only those in the genesis are known. */
-async function requireConsent(
-  visit: InviterConnection,
-  genesis: GenesisBody,
-  dataDirectory: string,
-): Promise<void> {
+/** Asks for the street's current terms for records. */
+async function requireConsent(visit: InviterConnection, dataDirectory: string): Promise<void> {
   const read = readTermsAnswer((await visit.ask(TERMS_REQUEST)) ?? new Uint8Array());
-  // Every release that can run such a street responds, so a lost response must not count as having no terms.
-  if (read.kind !== "accept" && isFoundedWithOffers(genesis.contracts))
-    throw new InvitationError("INVITATION_UNREACHABLE", visit.address);
-  const offer = read.kind === "accept" ? read.value : recordOfferOf(genesis.records, genesis.regulatorKey);
+  // A lost response must not count as having no terms.
+  if (read.kind !== "accept") throw new InvitationError("INVITATION_UNREACHABLE", visit.address);
+
+  const offer = read.value;
   if (offer !== null && !(await keepOfferedTerms(dataDirectory, offer)))
     throw new InvitationError("INVITATION_TERMS", recordOfferLines(offer).join(" "));
 }
