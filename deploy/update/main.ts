@@ -20,10 +20,7 @@ const UNATTENDED = "--unattended";
 const REQUESTED = "--requested";
 /** With this argument, the program only prints the seconds until this gateway's turn. */
 const TURN = "--turn";
-/**
- * With this argument after {@link TURN}, it notes who is offline instead. Release 0.4.0, which a rollback may restore
- * while the caller waits, would take any other first argument for an update file.
- */
+/** With this argument after {@link TURN}, it notes who is offline instead. */
 const NOTE = "--note-neighbours";
 /** With this argument, it only prints why the system's update or restart is postponed, or an empty line if it is not. */
 const POSTPONE = "--postpone-restart";

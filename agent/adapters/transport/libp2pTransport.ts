@@ -47,9 +47,7 @@ import { SHARING_PROTOCOLS } from "./requests/sharingProtocols.ts";
 import { parseAddress, rosterMembers, usableRoster } from "./roster.ts";
 import { TransportError } from "./transportError.ts";
 
-/**
- * A neighbour counts as connected if it subscribes to these channels, because release 0.1.0 knows no others.
- */
+/** A neighbour counts as connected once it subscribes to these channels. */
 const FIRST_CHANNELS: readonly Channel[] = ["readings", "transactions", "votes"];
 const CHANNELS: readonly Channel[] = [...FIRST_CHANNELS, "newer"];
 

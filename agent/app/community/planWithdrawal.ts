@@ -32,7 +32,7 @@ export async function planWithdrawal(
     { ...community, imports: community.imports.filter((one) => !withdrawn.includes(one)) },
     span,
   );
-  // Release 0.3.0 knows no withdrawal, and gets the same values from these changes.
+  // A withdrawal is stored like an import, with the changes that restore the values.
   const changes = before.series.map((series): SeriesChanges => {
     const restored = asChanges(after.distinct(series, span));
     return { ...series, amounts: [[span.from, span.to, null, 0, null], ...restored] };

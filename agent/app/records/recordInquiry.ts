@@ -11,7 +11,7 @@ import type { Identity } from "../../ports/signer.ts";
 
 /**
  * Signs an inquiry for the requested days up to today, and sends it. A refusal does not stop the download, because
- * older releases and protocol versions list no inquiries.
+ * older protocol versions list no inquiries.
  *
  * @returns the code with which the gateway refused it, or null
  */

@@ -90,7 +90,7 @@ function periodOf(mismatch: CounterMismatch, intervalMs: number): MismatchPeriod
     point,
     meter,
     role,
-    // Release 0.3.0 refuses a report with any further cause.
+    // The format of a report has only these three causes.
     cause: cause.kind === "direction" || cause.kind === "exchanged" ? cause.kind : "scale",
     factorPpm: factorPpm > 0 ? Math.min(factorPpm, MAX_FACTOR_PPM) : 0,
     from,

@@ -1,6 +1,6 @@
 /**
- * Encodes and decodes `counter-checks.json`, which holds each meter's balances and the past mismatches. Releases up
- * to 0.4.0 read only `meters` and `past`, and know no amounts of energy in `past`, so those are stored apart.
+ * Encodes and decodes `counter-checks.json`, which holds each meter's balances and the past mismatches. The format
+ * keeps the mismatches that are amounts of energy in `amounts`, and all others in `past`.
  */
 import { type Difference, NO_BALANCE } from "../../core/metering/balance.ts";
 import { type CounterEvidence, NO_EVIDENCE, SUBJECTS } from "../../core/metering/counterEvidence.ts";

@@ -72,7 +72,7 @@ type Neighbour = {
 
 const CHECK_MS = 5_000;
 const TIMEOUT_MS = 10_000;
-/** An older release refuses every request, so it is asked only this often for each connection or change. */
+/** A neighbour whose requests fail is asked only this often for each connection or change. */
 const MAX_FAILURES = 3;
 /** Limits the traffic and the disk writes that a home can cause by changing its record all the time. */
 const CHANGES = { burst: 30, everyMs: 600_000 } as const;

@@ -24,7 +24,7 @@ export type StreetNameModules = {
 const CHECK_MS = 5_000;
 const RECEIVED = Uint8Array.of(1);
 const LIMITS = { timeoutMs: 10_000, maxAnswerBytes: RECEIVED.length } as const;
-/** An older release refuses every request, so it is told only this often for each connection. */
+/** A neighbour whose requests fail is told only this often for each connection. */
 const MAX_ATTEMPTS = 3;
 
 /** Keeps the street's display name. Its failures never stop the agent. */

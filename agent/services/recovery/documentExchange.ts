@@ -117,7 +117,7 @@ export class DocumentExchange {
       neighbour.hasFailed = !(await this.#fetchAll(peerId, neighbour, digest));
     } catch (error) {
       if (!isAgentError(error) || !error.code.startsWith("TRANSPORT_")) throw error;
-      // An older release refuses the query. An offline neighbour has cost nothing, and is asked once it is back.
+      // An offline neighbour has cost nothing, and is asked once it is back.
       neighbour.hasFailed = error.code !== "TRANSPORT_NOT_CONNECTED";
       if (!neighbour.hasFailed) neighbour.told = "";
     } finally {

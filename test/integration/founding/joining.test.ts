@@ -174,7 +174,7 @@ test("a home learns that the households have voted against it", () =>
     [2, 3],
   ));
 
-test("an inviter that stays unreachable is a fault, and one of an older release is not", () =>
+test("an inviter that stays unreachable is a fault, and one that gives no response is not", () =>
   withInvitingStreet(async (street) => {
     const home = await joined(street);
     const stateAfter = async (checks: number, result: "unreachable" | "turned-away") =>

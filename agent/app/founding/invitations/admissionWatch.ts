@@ -179,7 +179,7 @@ export class AdmissionWatch {
     return Math.round(clock.nowMs()) + ASSUMED_INTERVALS * context.genesis.intervalMs;
   }
 
-  /** Asks the inviter if that is due. An older release accepts the connection, but does not respond. */
+  /** Asks the inviter if that is due. An inviter that accepts the connection is reachable, even if it does not respond. */
   async #askInviter(): Promise<JoiningProgress | null> {
     const { clock, context, callInviter, gateway, onRenew } = this.#modules;
     if (this.#visit === null || clock.monotonicMs() < this.#askAtMs) return null;
