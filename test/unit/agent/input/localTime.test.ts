@@ -49,6 +49,17 @@ test("a repeated time has two instants, and a skipped one takes the offset befor
   assert.equal(instantsOf("2026-03-29T03:00"), { first: Date.parse("2026-03-29T01:00Z") });
 });
 
+test("a clock change counts although UTC already has the next day, or still has the day before", () => {
+  for (const [zone, wall, first, second] of [
+    ["America/Santiago", "2026-04-04T23:30Z", "2026-04-05T02:30Z", "2026-04-05T03:30Z"],
+    ["Pacific/Auckland", "2026-04-05T02:30Z", "2026-04-04T13:30Z", "2026-04-04T14:30Z"],
+  ])
+    assert.equal(new LocalTime(zone).instantsOf(Date.parse(wall)), {
+      first: Date.parse(first),
+      second: Date.parse(second),
+    });
+});
+
 test("an alias that the settings accept is converted, although it is no IANA name", () => {
   assert.is(new LocalTime("IST").offsetMinutesAt(Date.parse("2026-06-01")), 330);
 });

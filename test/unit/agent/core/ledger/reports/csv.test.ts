@@ -15,4 +15,8 @@ test("quotes fields that contain the separator, and uses the decimal comma only 
   );
 });
 
+test("a line break in a cell cannot begin a row with a formula", () => {
+  assert.is(csvText([["a\n=1", "b\r=2"]]), '"a\n=1","b\r=2"\r\n');
+});
+
 test.run();
