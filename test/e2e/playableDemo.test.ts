@@ -124,10 +124,11 @@ async function unplugMeter(tab: Tab): Promise<void> {
   await tab.sees("No meter reading came from solar-house (you)");
   await tab.press("Plug the meter in");
   await tab.sees("The meters of solar-house (you) kept counting");
-  await tab.sees("Settled late");
 
+  // The differences of the final settlement have their cause after a dot, and the ledger's own entry has none.
   await tab.press("Money");
-  await tab.press("Settled late", ".links a");
+  await tab.sees("Your late reading");
+  await tab.press("Settled late", '.links a:not(:has-text("·"))');
   await tab.sees("Why this was settled late");
   await tab.sees("× €0.08 per kWh");
   await tab.press("Verify entry");

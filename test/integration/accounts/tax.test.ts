@@ -125,7 +125,11 @@ test("one late reading of both directions becomes a taxed purchase and an exempt
     [undefined, 20, true, 0],
   );
   assert.ok(bought!.wh > 0 && bought!.cents > 0);
-  assert.is(bought!.wh + sold!.wh, -200_000);
+  // The part that the week before explains is in the supplier's lines.
+  assert.is(
+    bill.figures.lines.reduce((sum, { wh }) => sum + wh, 0),
+    -200_000,
+  );
   // The supplier pays 0.08 for each kWh.
   assert.is(sold!.microCoins, `${80 * sold!.wh}`);
   assert.is(bill.figures.roundingCents, 0);
