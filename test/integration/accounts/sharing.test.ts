@@ -241,7 +241,7 @@ test("a joint day between the last bill and the community is billed, and its lat
       const words = `2 --from ${day(4)} --to ${day(5)}`;
       assert.match(
         (await ok(`bill ${words} --draft`)).replace(/\s+/g, " "),
-        /no bill will include 0\.\d+ for late energy from 2026-03-02.23:00/,
+        /no bill will include 0\.\d+ for late energy that was settled after/,
       );
       assert.equal(
         (await bills(words)).map(({ figures }) => figures.fromMs / HOUR_MS),
@@ -256,16 +256,16 @@ test("a joint day between the last bill and the community is billed, and its lat
     },
   ));
 
-test("a bill warns of late energy from the time as a community", () =>
+test("a bill leaves out the part of a gap in which the street was a community", () =>
   withTreasurer(
-    async ({ ok, use, jumpTo }) => {
+    async ({ bills, use, jumpTo }) => {
       await use(day(6), { dep2: 40 });
       await jumpTo(day(8));
-      const out = await ok(`bill 2 --from ${day(6)} --to ${day(7)} --draft`);
-      assert.match(
-        out.replace(/\s+/g, " "),
-        /includes 12\.80 for late energy from 2026-03-03.*when the street was a community/,
-      );
+      const [bill] = await bills(`2 --from ${day(6)} --to ${day(7)} --draft`);
+
+      // The ledger has charged 12.80 for the three days. Only the gap's last hours had the joint connection.
+      const cents = bill?.figures.totalCents ?? 0;
+      assert.ok(cents > 0 && cents < 100, `${cents}`);
     },
     { ...PLAN, until: day(3), transactions: answered([2, "registered"], [6, "joint"]) },
   ));
