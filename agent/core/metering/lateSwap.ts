@@ -4,6 +4,7 @@
  * Until the report, a new meter whose serial number cannot be read looks like a reset. The reset ends a gap without
  * final registers, so nothing can settle that gap. The report is therefore placed in that gap instead of the current
  * interval. Once it is on the ledger, a catch-up reading settles the gap up to the registers of the new baseline.
+ * If the gateway could not sign the reset, the gap ends at the new meter's registers, and the same applies.
  *
  * @source docs/reference/protocol/late-energy.md, "Swaps that are reported late"
  */
@@ -48,9 +49,15 @@ export function placeSwap(
   coverage: Coverage,
   nextInterval: IntervalIndex,
   known: CounterHistory & WatchTerms,
+  member: RosterMember,
 ): PlacedSwap | null {
   const { meter, oldEnd, newStart } = reported;
-  const gap = gapsBeforeResets(coverage, nextInterval).findLast((one) => wasDoneIn(one, reported, known));
+
+  // Any other gap gets a catch-up reading without the swap, which may be signed already.
+  const beforeResets = gapsBeforeResets(coverage, nextInterval);
+  const needsSwap = (one: Gap) =>
+    one.after === null ? beforeResets.includes(one) : catchUpOf(one, member, known).length === 0;
+  const gap = coverage.gaps.findLast((one) => needsSwap(one) && wasDoneIn(one, reported, known));
   if (gap !== undefined) return { swap: reported, doneIn: gap.to };
 
   // Leave these cases to the ledger. It rejects a wrong number of registers, and it knows a meter that this
@@ -76,10 +83,7 @@ export function gapsBeforeResets({ gaps }: Coverage, nextInterval: IntervalIndex
 }
 
 /** Returns the new baseline that follows a gap. The interval of the reset lies between them. */
-export function resetAfter(
-  gap: Pick<Gap, "to">,
-  resets: readonly CountedBoundary[],
-): CountedBoundary | undefined {
+export function resetAfter(gap: Gap, resets: readonly CountedBoundary[]): CountedBoundary | undefined {
   return resets.find(({ boundary }) => boundary === gap.to + 2);
 }
 
@@ -114,7 +118,7 @@ function wasDoneIn(
   { counters, resets, boundary, believedWh }: CounterHistory & WatchTerms,
 ): boolean {
   // Without the registers of the reset, the current ones must do, although any jump becomes plausible with time.
-  const reset = resetAfter(gap, resets);
+  const reset = gap.after === null ? resetAfter(gap, resets) : { ...gap.after, boundary: gap.to + 1 };
   const shown = (reset === undefined ? counters[meter]?.registers : reset.registers[meter]) ?? [];
   const mostWh = (until: number) => wh(believedWh * BigInt(until - gap.from));
 

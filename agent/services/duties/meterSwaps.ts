@@ -10,7 +10,7 @@ import type { SignedTransaction, TransactionContent } from "../../core/ledger/st
 import { applyMeterSwap, type SwapEffectRefusal } from "../../core/ledger/transactions/applyMeterSwap.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { onLedger, refusalWithPlainNames } from "../../core/membership/aliases.ts";
-import type { Coverage } from "../../core/metering/coverage.ts";
+import { type Coverage, gapAround } from "../../core/metering/coverage.ts";
 import type { Registers } from "../../core/metering/energy.ts";
 import { intervalAt } from "../../core/metering/interval.ts";
 import { type CounterHistory, placeSwap, type ReportedSwap } from "../../core/metering/lateSwap.ts";
@@ -66,11 +66,11 @@ export async function swapMeter(
     oldSerial: onLedger(genesis, request.oldSerial),
     newSerial: onLedger(genesis, request.newSerial),
   };
+  const member = ledger.next.roster.byId.get(self);
   const meter =
-    ledger.next.roster.byId
-      .get(self)
-      ?.meters.findIndex(({ role, serial }) => role === request.role && serial === serials.oldSerial) ?? -1;
-  if (meter < 0) return reject("SWAP_NOT_METER", `${request.role} ${request.oldSerial}`);
+    member?.meters.findIndex(({ role, serial }) => role === request.role && serial === serials.oldSerial) ??
+    -1;
+  if (!member || meter < 0) return reject("SWAP_NOT_METER", `${request.role} ${request.oldSerial}`);
   const reported = {
     meter,
     oldEnd: registersOf(request.oldEndWh),
@@ -78,7 +78,7 @@ export async function swapMeter(
   };
   const { coverage } = ledger.state.members.get(self) ?? NEW_MEMBER;
   const history = metering.counterHistory();
-  const placed = placeSwap(reported, coverage, ledger.state.nextInterval, history);
+  const placed = placeSwap(reported, coverage, ledger.state.nextInterval, history, member);
   const { swap, doneIn } = placed ?? { swap: reported, doneIn: null };
   if (doneIn === null && isBelowOpenGap(swap, coverage, history))
     return reject("SWAP_BELOW_LAST", request.oldSerial);
@@ -97,7 +97,8 @@ export async function swapMeter(
     metering.forgetSwap(stated.swap);
     throw error;
   });
-  if (doneIn !== null) await metering.forgetLoss(stated.swap);
+  const gap = doneIn === null ? undefined : gapAround(coverage, doneIn, doneIn);
+  if (gap !== undefined) await metering.forgetLoss(meter, gap);
   return accept(signed);
 }
 

@@ -8,7 +8,11 @@
  * @source docs/reference/clock.md, "A clock that was wrong"
  */
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { NEW_MEMBER } from "../../core/ledger/state/memberState.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { intervalAt, intervalEndMs } from "../../core/metering/interval.ts";
+import type { SignedReading } from "../../core/metering/reading.ts";
+import { recalledCounters } from "../../core/metering/statedBoundary.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Outbox } from "../../ports/outbox.ts";
@@ -60,12 +64,15 @@ function withdrawFuture(modules: FutureReadingsModules): void {
   // A reading is signed slightly before its interval ends.
   const pending = pendingIn(outbox);
   const before = meterRecords.withdrawals;
-  const future = pending.filter(
+  const ahead = pending.filter(
     ({ reading }) =>
       reading.content.kind === "measured" &&
       intervalEndMs(reading.interval, intervalMs) - nowMs > intervalMs / 4 &&
       !isWithdrawn(reading, before),
   );
+
+  // The first reading after a reset stays, because the catch-up reading needs registers to start from.
+  const future = ahead.slice(1 + ahead.findLastIndex((one) => startsCount(one, pending, ledger.state)));
 
   // A withdrawal has served its purpose once its readings have left the outbox.
   const kept = before.filter((one) => pending.some(({ reading }) => isWithdrawn(reading, [one])));
@@ -83,4 +90,16 @@ function withdrawFuture(modules: FutureReadingsModules): void {
   readingPool.withdraw(
     future.map(({ reading }) => reading).filter(({ interval }) => interval > nextInterval),
   );
+}
+
+/** Returns true if neither the ledger nor an earlier reading has the registers that a reading continues. */
+function startsCount(
+  { reading: { member, sequence } }: SignedReading,
+  pending: readonly SignedReading[],
+  { members, nextInterval }: LedgerState,
+): boolean {
+  const earlier = pending
+    .map(({ reading }) => reading)
+    .filter((reading) => reading.member === member && reading.sequence < sequence);
+  return recalledCounters((members.get(member) ?? NEW_MEMBER).coverage, nextInterval, earlier).length === 0;
 }

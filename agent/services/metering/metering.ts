@@ -4,6 +4,7 @@
  */
 
 import { isAgentError } from "../../core/errors.ts";
+import type { Gap } from "../../core/metering/coverage.ts";
 import { plausibleWh, type Registers } from "../../core/metering/energy.ts";
 import {
   boundaryToleranceMs,
@@ -13,7 +14,7 @@ import {
   laterInterval,
 } from "../../core/metering/interval.ts";
 import { intervalContent } from "../../core/metering/intervalContent.ts";
-import { type CounterHistory, resetAfter } from "../../core/metering/lateSwap.ts";
+import type { CounterHistory } from "../../core/metering/lateSwap.ts";
 import type { WatchTerms } from "../../core/metering/observations.ts";
 import {
   type CountedBoundary,
@@ -160,9 +161,9 @@ export class MeteringService {
   }
 
   /** Removes the loss of the reset that a swap explains, if the registers from which it is settled are known. */
-  async forgetLoss({ interval, meter }: Pick<MeterSwap, "interval" | "meter">): Promise<void> {
+  async forgetLoss(meter: number, { from, to }: Gap): Promise<void> {
     const { meters, meterRecords } = this.#modules;
-    const reset = resetAfter({ to: interval }, this.#resets);
+    const reset = this.#resets.findLast(({ boundary }) => from < boundary && boundary <= to + 2);
     if (reset !== undefined) await meterRecords?.forgetLoss(meters, meter, reset.boundary);
   }
 

@@ -287,6 +287,21 @@ swap("settles two meters that were replaced together", async () => {
   await home.assertSettled();
 });
 
+for (const [title, replacedAt] of Object.entries({ "while the clock is ahead": 2, "after its step back": 7 }))
+  swap(`settles a meter that was replaced ${title}`, async () => {
+    const home = await Home.start();
+    await home.pass(1);
+    home.setClock(4 * INTERVAL_MS);
+    let report = async () => {};
+    for (let interval = 0; interval < 14; interval += 1) {
+      if (interval === 6) home.setClock(0);
+      if (interval === replacedAt) report = await home.replace("consumption", 0);
+      await home.pass(1);
+    }
+    await report();
+    await home.assertSettled();
+  });
+
 order.run();
 clock.run();
 swap.run();

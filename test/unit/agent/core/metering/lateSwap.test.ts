@@ -24,7 +24,9 @@ function doneIn(newStartWh: bigint, shownWh: bigint) {
     ratedWh: wh(2_750n),
     believedWh: wh(100n),
   };
-  return placeSwap(reported, { edge: null, gaps: [GAP], swaps: [] }, NOW, known)?.doneIn;
+  return placeSwap(reported, { edge: null, gaps: [GAP], swaps: [] }, NOW, known, {
+    meters: [{ role: "consumption" }],
+  })?.doneIn;
 }
 
 test("a swap belongs to the gap only if the new meter can have counted what it shows", () => {
