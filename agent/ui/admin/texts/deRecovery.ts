@@ -36,7 +36,7 @@ export const deRecovery: typeof enRecovery = {
   kept: (names) => `Vorerst weiter Mitglied: ${names}. Die Wiederherstellung erklärt so wenige Haushalte wie möglich für verloren. Sobald die Gemeinschaft wieder abrechnet, tragen Sie unter „Verwaltung“ die Zählerstände ein und erfassen den Auszug.`,
   choose: "Um zu wählen, welcher Haushalt für verloren erklärt wird, gehen Sie zurück und kreuzen Sie nur diesen an.",
   late: (names) => `Nicht bestätigt oder offline: ${names}`,
-  lateText: "Die Gemeinschaft wartet nur zehn Minuten auf diese Haushalte. Tritt einer später bei, wird seine Energie aus der Zeit des Stillstands nachträglich abgerechnet und nicht gehandelt. Ihm und seinen Nachbarn entgeht dann der Handel miteinander. Kann ein Haushalt noch bestätigen, gehen Sie zurück und warten Sie auf ihn.",
+  lateText: "Die Gemeinschaft wartet nur zehn Minuten auf diese Haushalte. Tritt einer später bei, wird seine Energie aus der Zeit des Stillstands nachträglich abgerechnet. Bis dahin sind die Beträge aller Haushalte vorläufig. Kann ein Haushalt noch bestätigen, gehen Sie zurück und warten Sie auf ihn.",
   refused: (names) => `Meldung nicht verwendet: ${names}. Sie passt nicht zu den Abrechnungen dieses Gateways, und die übrigen Meldungen genügen.`,
   homes: {
     online: "Online",
@@ -56,7 +56,7 @@ export const deRecovery: typeof enRecovery = {
   confirmTitle: "Ihre Bestätigung",
   confirmText: "Bestätigen Sie nur, wenn Sie mit den obigen Angaben einverstanden sind. Sobald genügend Haushalte bestätigt haben, startet Ihr Gateway neu und bestätigt bis zum Abschluss der Wiederherstellung keine Abrechnungen mehr. Sie können das nicht zurücknehmen. Bestätigen Sie zu spät, entgeht Ihnen der Handel für die Zeit des Stillstands.",
   confirm: "Wiederherstellung bestätigen",
-  joinText: "Ihr Gateway startet neu und macht mit den anderen Haushalten weiter. Bis dahin wird Ihre Energie nicht abgerechnet. Rechnen die anderen schon wieder ab, wird Ihre bisherige Energie nachträglich abgerechnet und nicht gehandelt. Sie können das nicht zurücknehmen.",
+  joinText: "Ihr Gateway startet neu und macht mit den anderen Haushalten weiter. Bis dahin wird Ihre Energie nicht abgerechnet. Rechnen die anderen schon wieder ab, wird Ihre bisherige Energie nachträglich abgerechnet. Sie können das nicht zurücknehmen.",
   join: "Der Gemeinschaft wieder beitreten",
   forAdmin: "Für die Verwaltung",
   requestText: "Versuchen Sie zuerst, die fehlenden Gateways wieder in Betrieb zu nehmen oder ihre Sicherungen einzuspielen. Kreuzen Sie nur Haushalte an, deren Gateways nie wieder laufen werden. Sie brauchen den Admin-Schlüssel oder den Ersatzschlüssel.",

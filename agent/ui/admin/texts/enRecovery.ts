@@ -38,7 +38,7 @@ export const enRecovery = {
   kept: (names: string) => `Still a member for now: ${names}. The recovery declares as few homes lost as it can. When the street settles again, enter the closing readings under Administration, and move the home out.`,
   choose: "To choose which home is declared lost, go back and tick only that home.",
   late: (names: string) => `Not confirmed, or offline: ${names}`,
-  lateText: "The street waits only ten minutes for these homes. If one joins later, its energy during the standstill is settled late and is not traded, so it and its neighbours lose their trades with each other. If a home can still confirm, go back and wait for it.",
+  lateText: "The street waits only ten minutes for these homes. If one joins later, its energy during the standstill is settled late, and everyone’s amounts are provisional until then. If a home can still confirm, go back and wait for it.",
   refused: (names: string) => `Report not used: ${names}. It does not match this gateway’s ledger, and the other reports are enough.`,
   homes: {
     online: "Online",
@@ -58,7 +58,7 @@ export const enRecovery = {
   confirmTitle: "Your confirmation",
   confirmText: "Confirm only if you agree with what is stated above. When enough households have confirmed, your gateway restarts and confirms no more settlements until the recovery is complete. You cannot take this back. If you confirm too late, you lose your trades for the time of the standstill.",
   confirm: "Confirm the recovery",
-  joinText: "Your gateway restarts and continues with the other homes. Your energy is not settled until then. If the others have already resumed, your energy up to now is settled late and is not traded. You cannot take this back.",
+  joinText: "Your gateway restarts and continues with the other homes. Your energy is not settled until then. If the others have already resumed, your energy up to now is settled late. You cannot take this back.",
   join: "Join the recovered street",
   forAdmin: "For the administrator",
   requestText: "First try to bring the missing gateways back, or to restore their backups. Tick only the homes whose gateways will never run again. You need the admin key or the spare key.",
