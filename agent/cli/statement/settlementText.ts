@@ -13,7 +13,7 @@ export function settlementLines({
   currency,
 }: Pick<StatementView, "differencesMicroCoins" | "isProvisional" | "currency">): readonly string[] {
   const amount = `${signedSumText(differencesMicroCoins ?? 0n, currency ?? null)} ${unitName(currency)}`;
-  const differences = `The amounts include ${amount} from the final settlement of late energy. Bills include that too, but the ledger's balance does so only after the treasurer has posted it.`;
+  const differences = `The amounts include ${amount} from the final settlement of late energy. Bills and \`edso dues\` include that too. The balances here are the ledger's, which include it once the treasurer has posted it.`;
   return [differencesMicroCoins !== undefined && differences, isProvisional && PROVISIONAL].flatMap((text) =>
     text ? [text, ""] : [],
   );

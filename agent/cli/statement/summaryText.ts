@@ -118,7 +118,7 @@ function savedCell({ offLedger }: Sums): CsvCell {
 }
 
 function moneyTable(view: SummaryView): readonly string[] {
-  const { openingMicroCoins, microCoins, closingMicroCoins, currency = null } = view;
+  const { openingMicroCoins, microCoins, closingMicroCoins, differencesMicroCoins, currency = null } = view;
   const sums = Object.entries(SUMS).flatMap(([kind, name]) => {
     const sum = microCoins[kind];
     const isDirect = sum === "0" && kind.startsWith("supplier-") && view.offLedger !== undefined;
@@ -126,6 +126,8 @@ function moneyTable(view: SummaryView): readonly string[] {
       ? []
       : [[`    ${name}`, signedSumText(roundedAmount(sum, currency), currency)]];
   });
+  if (differencesMicroCoins !== undefined)
+    sums.push(["    not on the ledger yet", signedSumText(-BigInt(differencesMicroCoins), currency)]);
   return figureTable(
     ["  opening balance", sumText(openingMicroCoins, currency), unitName(currency)],
     [...sums, ["  closing balance", sumText(closingMicroCoins, currency), unitName(currency)]],
