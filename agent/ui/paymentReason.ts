@@ -6,14 +6,18 @@ import { translated } from "./shared/translated.ts";
 
 export const paymentReason = translated({ en: englishReason, de: germanReason });
 
+/** Returns true for a posting that brings the ledger in line with the bills. Nobody has paid it. */
+export function isPosting(reason: string | null): boolean {
+  return reason === OFF_LEDGER_TEXT || postedBefore(reason ?? "") !== null;
+}
+
 /** The interval in a posting's reason is meant for gateways, so it is not shown. */
 function englishReason(reason: string): string {
-  return isolateName(postedBefore(reason) === null ? reason : OFF_LEDGER_TEXT);
+  return isolateName(isPosting(reason) ? OFF_LEDGER_TEXT : reason);
 }
 
 export function germanReason(reason: string): string {
-  if (reason === OFF_LEDGER_TEXT || postedBefore(reason) !== null)
-    return "Außerhalb des Kontobuchs abgerechnet";
+  if (isPosting(reason)) return "Außerhalb des Kontobuchs abgerechnet";
   const [, year, month, day, returned] = /^(\d{4})-(\d\d)-(\d\d)(, returned)?$/.exec(reason) ?? [];
   return year ? `${day}.${month}.${year}${returned ? ", Rückbuchung" : ""}` : isolateName(reason);
 }

@@ -1,7 +1,9 @@
 /** Compares a household's month on each screen, in each download, in Home Assistant and on its bill, to the cent. */
 
+import { execFile } from "node:child_process";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { promisify } from "node:util";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MoneyCounter } from "../../agent/adapters/homeAssistant/moneyCounter.ts";
@@ -18,6 +20,8 @@ import { keys } from "../support/commands/office.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
+const run = promisify(execFile);
+
 const WHAT = "a household's one amount";
 /** This home has solar panels, so it both sells and buys. */
 const HOME = { name: "dep3", account: "0003" };
@@ -27,14 +31,27 @@ const FIRST_DAY = "2026-03-24";
 const DAYS = 8;
 const SIGN = "--yes --admin-keys";
 const MAIN_TEXT = "document.querySelector('main').innerText";
-/** The name of each kind of line on the bill, on the screen and in the text of `edso statement`. */
+/** The name of each kind of line on the bill, on the screen, and in the text and the CSV of `edso statement`. */
 const KINDS = {
-  sold: ["sold", "Sold to neighbours", "sold to neighbours"],
-  "supplier-fed-in": ["fed-in", "Sold to the grid", "exported to the supplier"],
-  bought: ["local", "Bought from neighbours", "bought from neighbours"],
-  "supplier-bought": ["supplier", "Bought from the grid", "bought from the supplier"],
-  fee: ["fee", "Street fee", "fees"],
+  sold: ["sold", "Sold to neighbours", "sold to neighbours", "sold to neighbours"],
+  "supplier-fed-in": ["fed-in", "Sold to the grid", "exported to the supplier", "fed in to the supplier"],
+  bought: ["local", "Bought from neighbours", "bought from neighbours", "bought from neighbours"],
+  "supplier-bought": [
+    "supplier",
+    "Bought from the grid",
+    "bought from the supplier",
+    "bought from the supplier",
+  ],
+  fee: ["fee", "Street fee", "fees", "fees"],
+  correction: ["late", "Settled late", "reported late", "stated late"],
 } as const;
+/** The home loses its network and then its power. Two neighbours report late. */
+const OUTAGES = [
+  { name: HOME.name, from: "2026-03-25 10:00", to: "2026-03-26 14:00" },
+  { name: "dep2", from: "2026-03-26 11:00", to: "2026-03-27 13:00" },
+  { name: HOME.name, from: "2026-03-29 18:00", to: "2026-03-30 04:00", isOff: true },
+  { name: "dep6", from: "2026-04-01 11:00", to: "2026-04-02 03:00" },
+];
 
 type Street = Awaited<ReturnType<typeof startStreet>>;
 
@@ -51,58 +68,123 @@ test("every figure of a month is that of the bill, and Money follows the bill's 
     const tab = await browser.open(`${street.url}/#/start`, DESK, { timezoneId: VIENNA.zone });
     await setPassword(tab, street);
     await tab.sees("Check your meter readings");
+    await compareBill(tab, street);
     await compareMonth(tab, street);
+    await compareDownloads(tab, street);
+    await compareHistory(tab, street);
     await compareDays(tab);
+    await explainChanges(tab);
     await followPayment(tab, street);
   }));
 
-if (hasPrograms(WHAT, "chromium")) test.run();
+if (hasPrograms(WHAT, "chromium", "pdftotext")) test.run();
+
+async function compareBill(tab: Tab, { bill, directory }: Street): Promise<void> {
+  await screen(tab, "money");
+  await tab.press("PDF");
+  const { stdout } = await run("pdftotext", ["-layout", await tab.saveDownload(directory), "-"]);
+
+  // The PDF divides a line by its prices, and lists late energy by its direction.
+  const { lines, dueCents } = bill.figures;
+  const sales = -cents(sum(lines.filter(({ isSale }) => isSale).map(({ microCoins }) => Number(microCoins))));
+  const printed = (label: string) =>
+    centsOfText(new RegExp(`${label}.*?(−?€[\\d.]+) *$`, "m").exec(stdout)?.[1]);
+  assert.equal(["Amount due", "Your sales", "Grid import", "Grid export"].map(printed), [
+    dueCents,
+    -sales,
+    -billedKinds(bill)["supplier-bought"].cents,
+    billedKinds(bill)["supplier-fed-in"].cents,
+  ]);
+  assert.match(stdout.replace(/\s+/g, " "), /your gateway reported late.*neighbours arrived late/);
+}
 
 async function compareMonth(tab: Tab, street: Street): Promise<void> {
-  const { bill } = street;
-  const linesOf = (...kinds: string[]) => bill.figures.lines.filter(({ kind }) => kinds.includes(kind));
-  const billed = (...kinds: string[]) =>
-    cents(sum(linesOf(...kinds).map(({ microCoins }) => Number(microCoins))));
-  const expected = [-billed("sold", "fed-in"), billed("local", "supplier", "fee"), bill.savedCents];
+  const billed = billedKinds(street.bill);
+  const of = (...kinds: string[]) => sum(kinds.map((kind) => billed[kind].micro));
+  const expected = [
+    cents(of("sold", "supplier-fed-in")),
+    -cents(of("bought", "supplier-bought", "fee", "correction")),
+    street.bill.savedCents,
+  ];
   assert.ok(expected.every((one) => Number(one) > 10));
-
-  assert.ok(bill.finalSettlement?.neighbourMicroCoins, "the bill has a difference");
+  assert.ok(billed.correction.micro < 0, "a part of the late energy has no interval, and is a cost");
 
   const year = await screen(tab, "money/year/0");
   assert.equal(amountsAfter(year, "Mar", 3), expected, "the month's row under Year");
   const month = await screen(tab, "money/month/1");
   assert.equal(figuresIn(month), expected, "Month");
+  assert.equal(await sensorsForMarch(street), expected, "Home Assistant");
 
   const summary = await street.atHome(`statement --summary ${MARCH}`);
-  for (const [onBill, onScreen, inText] of Object.values(KINDS)) {
-    const line = -linesOf(onBill)[0]!.cents;
+  for (const [kind, [, onScreen, inText]] of Object.entries(KINDS)) {
+    const line = billed[kind].cents;
     assert.is(centsOfText(new RegExp(`${onScreen}\\s[^€]*?(\\S*€[\\d.]+)`).exec(month)?.[1]), line, onScreen);
     assert.is(centsOfText(new RegExp(`${inText} +(\\S+)`).exec(summary)?.[1]), line, inText);
   }
-  assert.is(centsOfText(/supplier alone +(\S+)/.exec(summary)?.[1]), bill.savedCents);
+  assert.is(centsOfText(/supplier alone +(\S+)/.exec(summary)?.[1]), street.bill.savedCents);
 
-  await tab.press("Download CSV");
-  const rows = csvRows(await readFile(await tab.saveDownload(street.directory)));
-  const column = (name: string, ...kinds: string[]) =>
-    rows.filter(({ what }) => kinds.includes(what!)).map((row) => Math.round(Number(row[name]) * 1e6));
-  const downloaded = [
-    cents(sum(column("change", "sold", "supplier-fed-in"))),
-    -cents(sum(column("change", "bought", "supplier-bought"))),
-    cents(sum(column("saved", ...Object.keys(KINDS)))),
-  ];
-  assert.equal(downloaded, expected, "the dashboard's CSV");
+  const total = cents(of(...Object.keys(KINDS)));
+  assert.equal(amountsAfter(month, "Total"), [total]);
+  assert.match(
+    await street.atHome("dues --month 2026-03"),
+    new RegExp(`${HOME.name} +0.00 +${(total / 100).toFixed(2)} `),
+  );
 
-  const [row = {}] = csvRows(
+  // Each printed amount is rounded by itself.
+  const [, ...rows] = /opening balance.*closing balance +\S+/s.exec(summary)![0].match(/-?\d+\.\d\d/g)!;
+  const closing = centsOfText(rows.pop());
+  assert.ok(Math.abs(sum(rows.map(centsOfText)) - closing) <= rows.length / 2, summary);
+}
+
+/** The downloads have exact amounts, so they must equal the bill's to the micro-coin and to the Wh. */
+async function compareDownloads(tab: Tab, street: Street): Promise<void> {
+  const billed = billedKinds(street.bill);
+  const rows = await downloadedRows(tab, street, "money/month/1");
+  const [totals = {}] = csvRows(
     Buffer.from(await street.atHome(`statement --summary --by month --csv ${MARCH}`)),
   );
-  const cells = (...names: string[]) =>
-    cents(sum(names.map((name) => Math.round(Number(row[`${name} (coins)`]) * 1e6))));
-  const exported = [
-    cells("sold to neighbours", "fed in to the supplier"),
-    -cells("bought from neighbours", "bought from the supplier", "fees"),
-  ];
-  assert.equal(exported, expected.slice(0, 2), "the command's CSV");
-  assert.equal(await sensorsForMarch(street), expected, "Home Assistant");
+  for (const [kind, [, , , heading]] of Object.entries(KINDS)) {
+    const own = rows.filter(({ what }) => what === kind);
+    const micro = kind === "fee" ? -microIn(rows, "fee") : microIn(own, "amount");
+    const wh = Math.abs(sum(own.map((row) => Number(row["in Wh"]) - Number(row["out Wh"]))));
+    assert.equal([micro, wh], [billed[kind].micro, billed[kind].wh], `${kind} in the dashboard's CSV`);
+    assert.is(microIn([totals], `${heading} (coins)`), billed[kind].micro, `${kind} in the command's CSV`);
+  }
+  assert.is(cents(microIn(rows, "saved")), street.bill.savedCents);
+  assert.equal([...new Set(rows.map(({ reason }) => reason))].sort(), [
+    "",
+    "estimate",
+    "neighbour-reading",
+    "own-reading",
+    "remainder",
+    "reversal",
+  ]);
+}
+
+async function compareHistory(tab: Tab, { bill, flows }: Street): Promise<void> {
+  const kwh = (wh: number) => `${(wh / 1_000).toFixed(1)} kWh`;
+  const { sold, "supplier-fed-in": fedIn } = billedKinds(bill);
+  const inMarch = [...flows].filter(([key]) => key.startsWith(HOME.name) && +key.slice(5) < hourAt(MONTH.to));
+  const month = (await screen(tab, "history/month/1", "Exported")).replace(/\s+/g, " ");
+  assert.match(month, `Consumed ${kwh(sum(inMarch.map(([, [, consumed]]) => consumed)))}`);
+  assert.match(month, `Neighbours ${kwh(sold.wh)} Grid ${kwh(fedIn.wh)}`);
+
+  // A neighbour's readings of yesterday arrived tonight. They moved sales from the grid, but nothing flowed.
+  assert.match((await screen(tab, "history/day/0", "Exported")).replace(/\s+/g, " "), "Exported 0 Wh");
+}
+
+async function explainChanges(tab: Tab): Promise<void> {
+  const provisional = "These amounts are provisional";
+  assert.match(await screen(tab, "now"), provisional);
+  assert.match(await screen(tab, "money/day/0"), new RegExp(`${provisional}.*readings arrived late`, "s"));
+
+  await screen(tab, "money/day/6");
+  await tab.sees("A neighbour’s late reading");
+  assert.match(await tab.evaluate(MAIN_TEXT), /Thu 26 Mar, \S+ · A neighbour’s late reading/);
+
+  // March is complete, but the balance also includes today.
+  assert.not.match(await screen(tab, "money/month/1"), provisional);
+  await tab.sees("This amount is provisional until the missing readings");
 }
 
 async function compareDays(tab: Tab): Promise<void> {
@@ -150,17 +232,48 @@ async function followPayment(tab: Tab, street: Street): Promise<void> {
     [dueCents],
     "without the posting",
   );
+  const rows = await downloadedRows(tab, street, "money/month/0");
+  assert.is(
+    microIn(
+      rows.filter(({ what }) => what === "payment"),
+      "change",
+    ),
+    dueCents * 1e4,
+    "also in the CSV",
+  );
   await assertOwed(owed - dueCents * 1e4, "after the payment and its posting");
 }
 
 /** Opens a screen from another one, and returns its text once it has its figures. */
-async function screen(tab: Tab, path: string): Promise<string> {
+async function screen(tab: Tab, path: string, figure = "Earned"): Promise<string> {
   await tab.evaluate("location.hash = '#/prices'");
-  await tab.waitsFor("!document.querySelector('main').innerText.includes('Earned')");
+  await tab.waitsFor(`!${MAIN_TEXT}.includes("${figure}")`);
   await tab.evaluate(`location.hash = "#/${path}"`);
-  await tab.sees("Earned");
+  await tab.sees(figure);
   if (path === "money") await tab.sees("To transfer");
   return tab.evaluate(MAIN_TEXT);
+}
+
+async function downloadedRows(tab: Tab, { directory }: Street, path: string) {
+  await screen(tab, path);
+  await tab.press("Download CSV");
+  return csvRows(await readFile(await tab.saveDownload(directory)));
+}
+
+/** Returns the bill's line of each kind, with the sign of a statement. Only late energy has two, which Money nets. */
+function billedKinds({ figures }: Bill) {
+  return Object.fromEntries(
+    Object.entries(KINDS).map(([kind, [onBill]]) => {
+      const lines = figures.lines.filter((line) => line.kind === onBill);
+      const micro = -sum(lines.map(({ microCoins }) => Number(microCoins)));
+      const wh = kind === "fee" ? 0 : Math.abs(sum(lines.map((line) => line.wh)));
+      return [kind, { cents: lines.length === 1 ? 0 - lines[0]!.cents : cents(micro), micro, wh }];
+    }),
+  );
+}
+
+function microIn(rows: readonly Record<string, string | undefined>[], column: string): number {
+  return sum(rows.map((row) => Math.round(Number(row[column]) * 1e6)));
 }
 
 function figuresIn(text: string): readonly number[] {
@@ -216,8 +329,9 @@ async function startStreet(directory: string) {
     from: FIRST_DAY,
     until: `${MONTH.today} 09:00`,
     solarPeakW: 3_000,
-    // A neighbour's late reading changes the home's sales in March, and the bill has that difference.
-    late: "2026-03-25 11:00",
+    outages: OUTAGES,
+    // The home uses more in its gap than in the week before.
+    planted: { [`${HOME.name} ${hourAt("2026-03-29 20:00")}`]: [0, 4_000] },
     tariff: { sharing: "joint" },
     // A block ends with each event, so this one makes the month end with a block.
     transactions: { "2026-03-31 23:00": { kind: "issue", to: memberIdOfKey("dep1"), amount: 1n } },
@@ -243,12 +357,17 @@ async function startStreet(directory: string) {
 
   await writeFile(join(directory, "data/bill.yaml"), "issuer: Elm Street\niban: DE89370400440532013000\n");
   await atTreasurer(`street treasurer take-over ${SIGN}`);
+  await street.nextBlock();
   await atTreasurer(`books adjust ${HOME.account} --charge 250 --text Cable --yes`);
-  const run: BillsView = JSON.parse(
+  const issued: BillsView = JSON.parse(
     await atTreasurer(`bill --all ${MARCH} --yes --json --out ${directory}/bills`),
   );
   await street.nextBlock();
   await street.street.clock.advance(4_000);
+
+  // From now on, the street awaits a neighbour's readings.
+  street.street.cutPower("dep4");
+  await street.nextBlock();
 
   const page = await startPage(data);
   return {
@@ -256,8 +375,9 @@ async function startStreet(directory: string) {
     directory,
     atTreasurer,
     atHome,
-    bill: run.bills.find(({ bill }) => bill.account === HOME.account)?.bill as Bill,
+    bill: issued.bills.find(({ bill }) => bill.account === HOME.account)?.bill as Bill,
     agent: agentClient(join(data, "agent.sock")),
+    flows: street.flows,
     blocks: street.street.gateway(HOME.name).storeDisk.blocks,
     context: street.street.context,
     nextBlock: () => street.nextBlock(),

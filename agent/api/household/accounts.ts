@@ -74,6 +74,7 @@ export const balanceView = z.object({
     })
     .nullable()
     .describe("The newest bill. If the gateway has received none, the balance follows the ledger's."),
+  awaitsReadings: z.boolean().describe("True if missing readings can still change the balance."),
   receivesBills: z.boolean().describe("False before protocol version 6, so that the balance is provisional."),
   isComplete,
 });

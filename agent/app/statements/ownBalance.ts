@@ -57,6 +57,7 @@ export async function ownBalance(
       balance: `${-BigInt(billed.bill.figures.dueMicroCoins)}`,
       paidSince: `${totalOf(withoutPostings(payments), ({ amount }) => amount)}`,
     },
+    awaitsReadings: await ledger.isProvisional({ from: 0, to: OPEN_END }),
     receivesBills: isInForce("treasurer", genesis, states.head),
   };
 }

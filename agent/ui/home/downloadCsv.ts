@@ -3,6 +3,7 @@
 import type { LinesView, LineView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import { askHousehold } from "../gateway.ts";
+import { isPosting } from "../paymentReason.ts";
 import { throwUnreachable } from "../refusals.ts";
 import type { Fault } from "../shared/action.ts";
 import { startDownload } from "../shared/downloads.ts";
@@ -28,17 +29,19 @@ export async function downloadCsv(
     ...[
       line.reference,
       localText(startOf(street, line.interval)),
-      line.kind,
+      isPosting(line.reason) ? "posting" : line.kind,
       line.counterparty ?? line.reason ?? "",
       line.receivedWh,
       line.givenWh,
     ],
     ...[line.price, line.amount, line.fee, line.carbon, line.change].map(cellOf),
     ...(currency.value === null ? [] : [line.direct, line.saved].map(cellOf)),
+    line.cause ?? "",
   ]);
   const headings = [
     ...laterTexts.money.csvHead(currency.value),
     ...(currency.value === null ? [] : laterTexts.money.csvMore),
+    laterTexts.money.csvCause,
   ];
   const { csvText } = await import("../../core/ledger/reports/csv.ts").catch(throwUnreachable);
   const text = csvText([headings, ...rows], number(0.5, 1).includes(",") ? ";" : ",");

@@ -45,9 +45,18 @@ export type Money = {
 
 /** Returns the consumed or exported energy by source, leaving out sources with none. */
 export function sharesOf({ energyWh }: PeriodSums, side: Side): readonly Share[] {
-  return Object.entries<readonly string[]>(SIDES[side])
-    .map(([source, fields]): Share => [source as Source, total(fields.map((field) => energyWh[field] ?? 0))])
-    .filter(([, wh]) => wh > 0);
+  const shares = Object.entries<readonly string[]>(SIDES[side]).map(
+    ([source, fields]): Share => [source as Source, total(fields.map((field) => energyWh[field] ?? 0))],
+  );
+
+  // A late reading moves earlier energy from one source to another. What a source cannot give in this period is taken
+  // back from the others, so that the shares add up to the energy that was measured.
+  let movedWh = total(shares.map(([, wh]) => Math.max(0, -wh)));
+  return shares.flatMap(([source, wh]): Share[] => {
+    const takenWh = source === "own" ? 0 : Math.min(movedWh, Math.max(0, wh));
+    movedWh -= takenWh;
+    return wh > takenWh ? [[source, wh - takenWh]] : [];
+  });
 }
 
 export function energyOf(sums: PeriodSums, side: Side): number {
@@ -130,14 +139,18 @@ export function mergeSums(periods: readonly PeriodSums[]): PeriodSums {
     return sums;
   };
   const count = (field: "intervals" | "missing") => total(periods.map((period) => period[field]));
-  const posted = periods.reduce((sum, period) => sum + BigInt(period.posted ?? 0), 0n);
+  const part = (field: "posted" | "differences") =>
+    periods.some((period) => field in period) && {
+      [field]: `${periods.reduce((sum, period) => sum + BigInt(period[field] ?? 0), 0n)}`,
+    };
   return {
     intervals: count("intervals"),
     missing: count("missing"),
     energyWh,
     coins: amounts("coins"),
     offLedger: amounts("offLedger"),
-    ...(posted !== 0n && { posted: `${posted}` }),
+    ...part("posted"),
+    ...part("differences"),
     ...(periods.some(({ isProvisional }) => isProvisional) && { isProvisional: true }),
   };
 }

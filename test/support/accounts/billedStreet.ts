@@ -19,7 +19,12 @@ import {
 } from "../../../agent/core/membership/enrolment.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
-import { type Reading, readingSignBytes, type SignedReading } from "../../../agent/core/metering/reading.ts";
+import {
+  type Measured,
+  type Reading,
+  readingSignBytes,
+  type SignedReading,
+} from "../../../agent/core/metering/reading.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
 import { LocalTime } from "../../../agent/input/localTime.ts";
 import type { ReaderTools } from "../../../agent/ports/records.ts";
@@ -46,6 +51,7 @@ export type BilledPlan = {
   readonly rekey?: string;
   /** The local time of a reading of dep2 that arrives one block late. */
   readonly late?: string;
+  readonly outages?: readonly Outage[];
   /** The GridAdmin's other transactions, by local time. */
   readonly transactions?: Readonly<Record<string, TransactionContent>>;
   readonly tariff?: TariffRequest;
@@ -60,6 +66,9 @@ export type BilledPlan = {
   /** The number of hours that a block of the history settles. The default is 24. */
   readonly hoursPerBlock?: number;
 };
+
+/** The local times between which a gateway has no network, or no power. Its energy arrives with the block after them. */
+type Outage = { readonly name: string; readonly from: string; readonly to: string; readonly isOff?: boolean };
 
 export const HOUR_MS = 3_600_000;
 /** While a block is awaited, the clock alternately runs for a step and jumps. */
@@ -199,24 +208,33 @@ export class BilledStreet {
 
   /** A block ends at each planned event. After a change of the roster, blocks settle one hour until it is active. */
   async #settleHistory(ledger: LedgerService): Promise<void> {
-    const { until, late, hoursPerBlock = 24 } = this.#plan;
+    const { until, hoursPerBlock = 24 } = this.#plan;
     const events = eventsOf(this.#plan);
-    const lateHour = late === undefined ? -1 : hourAt(late);
-    const isLate = ({ reading }: SignedReading) =>
-      reading.interval === lateHour && reading.member === memberIdOfKey("dep2");
-    let held: readonly SignedReading[] = [];
+    const outages = outagesOf(this.#plan);
+    const outageOf = ({ reading: { member, interval } }: SignedReading) =>
+      outages.find((one) => one.member === member && one.first <= interval && interval <= one.last);
+    const held: SignedReading[] = [];
     for (let first = hourAt(this.#plan.from); first < hourAt(until); first = ledger.state.nextInterval) {
       const isChanging = (ledger.state.pendingChange?.activeAt ?? 0) > ledger.state.height;
-      const ends = [...events.keys(), lateHour, hourAt(until) - 1].filter((hour) => hour >= first);
-      const last = Math.min(first + (isChanging ? 0 : hoursPerBlock - 1), ...ends);
+      const ends = [...events.keys(), ...outages.map((one) => one.last), hourAt(until) - 1];
+      const last = Math.min(
+        first + (isChanging ? 0 : hoursPerBlock - 1),
+        ...ends.filter((at) => at >= first),
+      );
       const readings = Array.from({ length: last - first + 1 }, (_, ahead) => this.#readings(ledger, ahead));
+      const late = outages
+        .filter((outage) => outage.last === first - 1)
+        .flatMap((outage) => {
+          const missed = held.filter((signed) => outageOf(signed) === outage);
+          return outage.isOff ? [catchUpFor(missed, ledger)] : missed;
+        });
       const content = events.get(last);
       await commitPaper(ledger, {
-        intervals: readings.map((ofHour) => ofHour.filter((reading) => !isLate(reading))),
-        late: held,
+        intervals: readings.map((ofHour) => ofHour.filter((signed) => !outageOf(signed))),
+        late,
         wish: content && { content },
       });
-      held = readings.flat().filter(isLate);
+      held.push(...readings.flat().filter(outageOf));
     }
   }
 
@@ -237,8 +255,7 @@ export class BilledStreet {
         content: measuredFrom(before, flow),
         knows: this.#plan.outdated ? this.#plan.protocolVersion : NEWEST_PROTOCOL_VERSION,
       };
-      const message = readingSignBytes(reading, next.roster.chainId, next.roster.epoch);
-      return { reading, signature: signMessage(secretKeyOf(key), message) };
+      return signedIn(next, reading);
     });
   }
 }
@@ -271,6 +288,34 @@ function eventsOf({ move, rekey, transactions = {} }: BilledPlan): ReadonlyMap<n
     events.set(hourAt(rekey), { kind: "roster", change });
   }
   return events;
+}
+
+function outagesOf({ late, outages = [] }: BilledPlan) {
+  return [
+    ...outages.map(({ name, from, to, isOff }) => ({
+      name,
+      first: hourAt(from),
+      last: hourAt(to) - 1,
+      isOff,
+    })),
+    ...(late === undefined ? [] : [{ name: "dep2", first: hourAt(late), last: hourAt(late), isOff: false }]),
+  ].map(({ name, ...outage }) => ({ ...outage, member: memberIdOfKey(name) }));
+}
+
+/** Returns one reading with the total of several that follow each other. */
+function catchUpFor(missed: readonly SignedReading[], { next }: LedgerService): SignedReading {
+  const first = missed[0]!.reading;
+  const last = missed.at(-1)!.reading;
+  const meters = (last.content as Measured).meters.map((meter, at) => ({
+    ...meter,
+    start: (first.content as Measured).meters[at]!.start,
+  }));
+  return signedIn(next, { ...last, content: { kind: "spanning", from: first.interval, meters } });
+}
+
+function signedIn({ roster }: LedgerService["next"], reading: Reading): SignedReading {
+  const message = readingSignBytes(reading, roster.chainId, roster.epoch);
+  return { reading, signature: signMessage(secretKeyOf(KEY_OF_MEMBER.get(reading.member) ?? ""), message) };
 }
 
 function successor(): Enrolment {

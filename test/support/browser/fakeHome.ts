@@ -102,8 +102,8 @@ async function setPassword(tab: Tab, code: string | null): Promise<void> {
 /** The fake agent has no states, and its home has no bills. */
 async function balance(): ReturnType<HouseholdApi["balance"]> {
   const own = ACCOUNTS.accounts.find(({ name }) => name === WELL.name)?.balance ?? "0";
-  const view = { balance: own, notDue: "0", bill: null, receivesBills: true, isComplete: true };
-  return { schema: "edso.household-balance/1", ...view };
+  const view = { balance: own, notDue: "0", bill: null, awaitsReadings: false, receivesBills: true };
+  return { schema: "edso.household-balance/1", ...view, isComplete: true };
 }
 
 /** Runs the product's forecast on made-up homes, whose days begin at midnight of Vienna's summer time. */

@@ -66,6 +66,7 @@ function CurrentBalance({ live, isLead, billsKey, ...account }: Props & Account)
       <Amount value={signedAmount(balance)} isLead={isLead} />
       <p class="quiet">{balance < 0 ? texts.owing : texts.owed}</p>
       {value.bill && <SinceBill live={live} bill={value.bill} balance={balance} />}
+      {value.awaitsReadings && <p class="quiet">{texts.awaitsReadings}</p>}
       {!value.receivesBills && <p class="quiet">{texts.withoutBills}</p>}
       {notDue !== 0 && <p class="quiet">{texts.notDue(signedAmount(notDue))}</p>}
       {live.home.supplierPaidBy === "homes" && <p class="quiet">{texts.withoutSupplier}</p>}

@@ -135,7 +135,8 @@ function Statement({ isLead, billsKey, children, ...props }: StatementProps): VN
     <div class="columns">
       <div class="stack">
         <Result live={live} {...rounded} sums={sums} settled={settled} isLead={isLead} />
-        {sums.isProvisional && <p class="quiet">{laterTexts.money.provisional}</p>}
+        {sums.isProvisional && <p class="quiet">{t.money.provisional}</p>}
+        {sums.differences && <p class="quiet">{laterTexts.money.withDifferences}</p>}
         <Balance live={live} billsKey={billsKey} isLead={false} />
         {children}
         <Breakdown {...rounded} sums={sums}>
@@ -270,7 +271,7 @@ function Line({ live, line }: LiveProps & { readonly line: LineView }): VNode {
         <span>
           {lineTitle(line)}
           <small>
-            {line.late ? periodText(live, line, shortDay) : intervalText(live, line.interval)}
+            {line.late || line.cause ? periodText(live, line, shortDay) : intervalText(live, line.interval)}
             {line.cause && ` · ${laterTexts.late.differences[line.cause].label}`}
             {isDirect && ` · ${laterTexts.money.direct}`}
           </small>

@@ -94,6 +94,7 @@ function Today({ live, sums }: LiveProps & { readonly sums: PeriodSums }): VNode
   return (
     <>
       {!isUnpriced(live.home, sums) && <MoneyToday live={live} {...moneyOf(sums, minorDigits())} />}
+      {sums.isProvisional && <p class="quiet">{t.money.provisional}</p>}
       <Facts facts={[generated, fact("used"), fact("given")]} />
       <Split shares={used} />
       <Legend shares={used} />

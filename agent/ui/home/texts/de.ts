@@ -156,6 +156,7 @@ export const de: Texts = {
     unregistered: "Ihre Gemeinschaft war in diesem Zeitraum nicht beim Netzbetreiber registriert, daher haben Sie nichts gespart. Ihr Stromanbieter berechnet den gesamten Strom, der durch Ihren Zähler fließt.",
     partlyRegistered: "Ihre Gemeinschaft war nur in einem Teil dieses Zeitraums registriert. Für die übrige Zeit zeigen die Beträge nur, was möglich gewesen wäre.",
     registered: "Die Beträge sind Schätzungen. Für Ihre Rechnungen gelten die Anteile, die der Netzbetreiber meldet.",
+    provisional: "Diese Beträge sind vorläufig, weil für diesen Zeitraum noch Messwerte fehlen. Eine Differenz zählt an dem Tag, an dem sie eintreffen.",
     withEstimate: "Die Beträge enthalten eine Schätzung für Ihren eigenen Stromanbieter.",
     limit: (limit) => `Fällt Ihr Kontostand unter ${limit}, können Sie nicht mehr von Nachbarn kaufen und zahlen den Preis für Netzbezug.`,
   },

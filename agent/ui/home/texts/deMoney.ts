@@ -50,7 +50,8 @@ export const deMoney: typeof enMoney = {
     paid: "Zahlungen seitdem",
     energy: "Strom seitdem",
   },
-  provisional: "Diese Beträge sind vorläufig, weil für diesen Zeitraum noch Messwerte fehlen. Eine Differenz zählt an dem Tag, an dem sie eintreffen.",
+  withDifferences: "Diese Beträge enthalten Änderungen früherer Intervalle, weil Messwerte verspätet ankamen. Eine Energiemenge kann daher negativ sein. Der Kontoauszug des Tages zeigt jede Änderung.",
+  awaitsReadings: "Dieser Betrag ist vorläufig, bis die fehlenden Messwerte eingetroffen sind.",
   withoutBills: "Dieser Betrag ist vorläufig, weil Ihr Gateway noch keine Rechnungen empfangen kann. Was fällig ist, steht auf Ihrer neuesten Rechnung.",
   lines: "Kontoauszug",
   linesText: "Wählen Sie eine Buchung aus, um ihre Berechnung zu sehen.",
@@ -64,4 +65,5 @@ export const deMoney: typeof enMoney = {
   csv: "CSV herunterladen",
   csvHead: (currency) => ["Beleg", "Beginn", "Art", "mit", "ein Wh", "aus Wh", `${currency ?? "Coins"}/kWh`, "Betrag", "Gebühr", "CO2", "Änderung"],
   csvMore: ["eigener Anbieter", "Ersparnis"],
+  csvCause: "Grund",
 };

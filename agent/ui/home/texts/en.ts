@@ -152,6 +152,7 @@ export const en = {
     unregistered: "Your street was not registered with the grid operator in this period, so you saved nothing. Your supplier bills all energy that passes your meter.",
     partlyRegistered: "Your street was not registered for part of this period. The amounts for that part are only what they would have been.",
     registered: "These figures are estimates. Your bills use the shares that your grid operator reports.",
+    provisional: "These amounts are provisional, because some readings for this period have not reached the street yet. Any difference counts on the day on which they arrive.",
     withEstimate: "These figures include an estimate for your own supplier.",
     limit: (limit: string) => `If your balance falls below ${limit}, you can no longer buy from neighbours and pay the grid price instead.`,
   },

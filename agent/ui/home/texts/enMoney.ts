@@ -49,7 +49,8 @@ export const enMoney = {
     paid: "Payments since",
     energy: "Energy since",
   },
-  provisional: "These amounts are provisional, because some readings for this period have not reached the street yet. Any difference counts on the day on which they arrive.",
+  withDifferences: "These amounts include changes to earlier intervals, because readings arrived late. Energy can therefore be negative. The statement of the day lists each change.",
+  awaitsReadings: "This amount is provisional until the missing readings have reached the street.",
   withoutBills: "This amount is provisional, because your street cannot yet send bills to your gateway. Your newest bill states what is due.",
   lines: "Statement",
   linesText: "Select an entry to see how it was calculated.",
@@ -63,4 +64,5 @@ export const enMoney = {
   csv: "Download CSV",
   csvHead: (currency: string | null) => ["reference", "begins", "what", "with", "in Wh", "out Wh", `${currency ?? "coins"}/kWh`, "amount", "fee", "CO2", "change"],
   csvMore: ["own supplier", "saved"],
+  csvCause: "reason",
 };

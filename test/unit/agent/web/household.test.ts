@@ -4,7 +4,13 @@ import * as assert from "uvu/assert";
 import { LruCache } from "../../../../agent/base/lruCache.ts";
 import { beginOf, boundariesOf, intervalFrom, startOf } from "../../../../agent/ui/home/calendar.ts";
 import { averagePrice, priceDay } from "../../../../agent/ui/home/dayPrices.ts";
-import { isPartlyCompared, mergeSums, moneyOf, supplyShares } from "../../../../agent/ui/home/sums.ts";
+import {
+  isPartlyCompared,
+  mergeSums,
+  moneyOf,
+  sharesOf,
+  supplyShares,
+} from "../../../../agent/ui/home/sums.ts";
 import { isLanAddress } from "../../../../agent/web/hosts.ts";
 import { powerOf } from "../../../../agent/web/live/power.ts";
 import { termsOf } from "../../../../agent/web/live/terms.ts";
@@ -68,6 +74,19 @@ test("each figure is rounded once, a list adds up as printed, and money that was
     payment: 500_000,
     rounding: 10_000,
   });
+});
+
+test("energy that a late reading has moved between sources does not add to the measured total", () => {
+  // The home fed in 300 Wh, and 1,000 Wh of an earlier day went to a neighbour instead of the grid.
+  const energyWh = {
+    toNeighbours: 1_000,
+    toSupplier: -700,
+    ownUse: 50,
+    fromNeighbours: -20,
+    fromSupplier: 120,
+  };
+  assert.equal(sharesOf({ ...NO_SUMS, energyWh }, "given"), [["neighbours", 300]]);
+  assert.equal(Object.fromEntries(sharesOf({ ...NO_SUMS, energyWh }, "used")), { own: 50, grid: 100 });
 });
 
 test("the estimate for a home's own supplier counts as earned and paid, but stays out of the street's rows", () => {
