@@ -9,7 +9,7 @@ import { OwnerFiles } from "../../../../agent/config/stored/ownerFiles.ts";
 import { graceMs } from "../../../../agent/core/consensus/timing.ts";
 import { makeDemoSite } from "../../../../agent/demo/site/demoSite.ts";
 import { clockFrom } from "../../../released/commandsOn.ts";
-import { BilledStreet, HOUR_MS, hourAt, VIENNA } from "../../accounts/billedStreet.ts";
+import { type BilledPlan, BilledStreet, HOUR_MS, hourAt, VIENNA } from "../../accounts/billedStreet.ts";
 import { freePorts } from "../../base/freePorts.ts";
 import { withTemporaryDirectory } from "../../base/temporaryDirectory.ts";
 import { agentClient } from "../../commands/agentClient.ts";
@@ -132,12 +132,13 @@ export async function startHouse(directory: string): Promise<MonthGateway> {
 }
 
 /** Runs the six agents of a street in this process, on a fake clock. One of them serves its socket. */
-export async function startStreet(directory: string): Promise<MonthStreet> {
+export async function startStreet(directory: string, plan: Partial<BilledPlan> = {}): Promise<MonthStreet> {
   const dataDirectory = join(directory, "data");
   const street = new BilledStreet({
     from: MONTH.from,
     until: `${MONTH.today} 00:00`,
     solarPeakW: SOLAR_PEAK_W,
+    ...plan,
   });
   await street.start();
   await street.serve(dataDirectory);
