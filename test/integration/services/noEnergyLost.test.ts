@@ -5,6 +5,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { graceMs } from "../../../agent/core/consensus/timing.ts";
+import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { signTransaction } from "../../support/ledger/chainBuilder.ts";
@@ -221,6 +222,21 @@ for (const [title, { aheadMs, wrongFor, isOffline = false, restarts = "never" }]
     await home.pass(3);
     await home.assertSettled(6);
   });
+
+clock("to a time before the ledger withdraws no reading of an outage", async () => {
+  const home = await Home.start();
+  home.disconnect();
+  await home.pass(3);
+  home.setClock(-8 * INTERVAL_MS);
+  await home.pass(2);
+  home.setClock(0);
+  await home.assertSettled(5);
+
+  // Only a measured reading is traded afterwards.
+  const { blocks } = home.street.gateway("dep1").storeDisk;
+  const late = blocks.flatMap(({ block }) => readBlock(block).value.body.late);
+  assert.is(late.filter(({ signed }) => signed.reading.content.consumed === 500n).length, 3);
+});
 
 const swap = suite("a swap that is reported late");
 

@@ -1,7 +1,7 @@
 /** A swap that is reported after the gateway has taken the new meter for a reset. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { placeSwap } from "../../../../../agent/core/metering/lateSwap.ts";
+import { catchUpAcrossReset, placeSwap } from "../../../../../agent/core/metering/lateSwap.ts";
 import { intervalIndex, wh } from "../../../../../agent/core/units.ts";
 
 const test = suite("core/metering/lateSwap");
@@ -37,6 +37,19 @@ test("a swap belongs to the gap only if the new meter can have counted what it s
 test("a swap belongs to the gap only if the old meter cannot have counted what is shown", () => {
   assert.is(doneIn(5_900n, 6_001n), GAP.to);
   assert.is(doneIn(5_900n, 6_000n), null);
+});
+
+test("no catch-up reading crosses a reset while another meter's jump is unexplained", () => {
+  const swaps = [{ interval: GAP.to, meter: 0, oldEnd: [5_200n], newStart: [0n] }];
+  const gap = { ...GAP, before: { ...BEFORE, registers: [[5_000n], [7_000n]] }, swaps };
+  const member = { meters: [{ role: "consumption" }, { role: "consumption" }] };
+  const endsWith = (otherWh: bigint) =>
+    catchUpAcrossReset(gap, [{ boundary: GAP.to + 2, registers: [[100n], [otherWh]] }], member, {
+      believedWh: 100n,
+      followsGrid: true,
+    }).map(({ content }) => content.meters.map(({ end }) => end[0]));
+  assert.equal(endsWith(7_500n), [[5_300n, 7_500n]]);
+  assert.equal(endsWith(7_501n), []);
 });
 
 test.run();
