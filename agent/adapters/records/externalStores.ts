@@ -78,7 +78,7 @@ export function ipfsNode(url: string, stopped: AbortSignal): ExternalStore {
   return {
     url,
     put: async ({ keyEnvelope, block }) => {
-      const answer = await ask("block/put?cid-codec=raw&mhtype=sha2-256&pin=true", formWith(block));
+      const answer = await ask("block/put?cid-codec=raw&mhtype=sha2-256&pin=true", await formWith(block));
       if (!answer.includes(`${cidOf(keyEnvelope.body.entry.digest)}`))
         throw new RecordsError("RECORDS_STORE", { why: "the store did not respond with the block's CID" });
     },
@@ -99,15 +99,12 @@ export function ipfsNode(url: string, stopped: AbortSignal): ExternalStore {
   };
 }
 
-/** Wraps a block as a form's file. The boundary is the block's hash, which the block cannot contain. @source RFC 7578 */
-function formWith(block: Uint8Array): HttpRequest {
-  const boundary = hashOf(block);
-  const disposition = 'Content-Disposition: form-data; name="data"; filename="blob"';
-  const head = `--${boundary}\r\n${disposition}\r\nContent-Type: application/octet-stream\r\n\r\n`;
-  return {
-    headers: { "content-type": `multipart/form-data; boundary=${boundary}` },
-    body: Buffer.concat([Buffer.from(head), block, Buffer.from(`\r\n--${boundary}--\r\n`)]),
-  };
+/** Wraps a block as a form's file. */
+async function formWith(block: Uint8Array): Promise<HttpRequest> {
+  const form = new FormData();
+  form.append("data", new Blob([new Uint8Array(block)]));
+  const encoded = new Response(form);
+  return { headers: Object.fromEntries(encoded.headers), body: new Uint8Array(await encoded.arrayBuffer()) };
 }
 
 /** Returns the body of a successful response. Redirects are not followed, so only the configured address is contacted. */
