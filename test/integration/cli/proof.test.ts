@@ -44,8 +44,10 @@ const factsOf = (run: CliRun) => run.json() as unknown as ProvenFacts & { steps:
 const figures = (lines: readonly Pick<ProvenLine, "receivedWh" | "givenWh" | "changeMicroCoins">[]) =>
   lines.map(({ receivedWh, givenWh, changeMicroCoins }) => [receivedWh, givenWh, changeMicroCoins]);
 
+/** Returns the statement's lines that blocks contain. The differences of the final settlement have a cause. */
 async function statedLines({ ask }: ProvingDesk, ...args: string[]) {
-  return (await ask("statement", "--json", ...args)).json().lines as (ProvenLine & { reference: string })[];
+  const { lines } = (await ask("statement", "--json", ...args)).json();
+  return lines.filter(({ cause }) => cause === undefined) as (ProvenLine & { reference: string })[];
 }
 
 async function provesItsStatement(desk: ProvingDesk, ...args: string[]) {
