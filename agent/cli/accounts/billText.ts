@@ -213,5 +213,5 @@ function lateEnergyNote(late: BillsPreview["lateEnergy"]): string {
   const total = (field: "consumedWh" | "generatedWh") =>
     kwhText(late.reduce((sum, one) => sum + one[field], 0));
   const accounts = late.map(({ account }) => account).join(", ");
-  return `${total("consumedWh")} kWh of consumption and ${total("generatedWh")} kWh of generation were settled late, (account ${accounts})`;
+  return `${total("consumedWh")} kWh of consumption and ${total("generatedWh")} kWh of generation were settled late (account ${accounts})`;
 }
