@@ -30,7 +30,7 @@ export function keepTotals(
   const keeper = new TotalsUpdater({
     ...source,
     ledger,
-    onCommit: (listener) => view.onCommit(listener),
+    onCommit: (listener) => ledger.onCommit(({ block }) => listener(block)),
     onFailure: (error) => isLedgerDamage(error) && onFault(error),
   });
   keeper.start();
