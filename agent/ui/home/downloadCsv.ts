@@ -4,7 +4,6 @@ import type { LinesView, LineView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import { askHousehold } from "../gateway.ts";
 import { isPosting } from "../paymentReason.ts";
-import { throwUnreachable } from "../refusals.ts";
 import type { Fault } from "../shared/action.ts";
 import { startDownload } from "../shared/downloads.ts";
 import { currency, number } from "../shared/format.ts";
@@ -24,7 +23,9 @@ export async function downloadCsv(
   onProgress: OnProgress,
 ): Promise<Fault | null> {
   const lines = await allLines(range, onProgress);
-  if (lines === null) return { text: t.notNow };
+  const writer = await import("../../core/ledger/reports/csv.ts").catch(() => null);
+  if (lines === null || writer === null) return { text: t.notNow };
+
   const rows = lines.map((line) => [
     ...[
       line.reference,
@@ -43,8 +44,8 @@ export async function downloadCsv(
     ...(currency.value === null ? [] : laterTexts.money.csvMore),
     laterTexts.money.csvCause,
   ];
-  const { csvText } = await import("../../core/ledger/reports/csv.ts").catch(throwUnreachable);
-  const text = csvText([headings, ...rows], number(0.5, 1).includes(",") ? ";" : ",");
+
+  const text = writer.csvText([headings, ...rows], number(0.5, 1).includes(",") ? ";" : ",");
   const href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/csv" }));
   startDownload(href, `edso-${localText(startOf(street, range.from)).slice(0, 10)}.csv`);
   setTimeout(() => URL.revokeObjectURL(href), OFFERED_MS);
