@@ -62,11 +62,14 @@ export class FinalBlocks {
   readonly #context: LedgerContext;
   /** The context with a verifier that accepts every signature. */
   readonly #trusting: LedgerContext;
+  readonly #since: number;
   #replay: Replay | null = null;
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor(context: LedgerContext) {
+  /** @param since the first interval whose late energy trades. With any but 0, the source must have no stored results. */
+  constructor(context: LedgerContext, since = 0) {
     this.#context = context;
+    this.#since = since;
     this.#trusting = { ...context, voters: { ...context.voters, verify: () => true } };
   }
 
@@ -118,7 +121,7 @@ export class FinalBlocks {
     while (start > base && (await storedHeader(source, height(start))).to >= needed)
       start = Math.max(base, snapshotBelow(height(start)));
     const state = await this.#provenState(height(start), source);
-    this.#replay = { start, state, closed: openClosedIntervals(state) };
+    this.#replay = { start, state, closed: openClosedIntervals(state, this.#since) };
     return this.#replay;
   }
 

@@ -260,6 +260,26 @@ test("late energy before the start of the final settlement can be credited on a 
     { from: "2026-06-20", until: "2026-06-20 02:00" },
   ));
 
+test("a late reading does not trade with one that arrived in a period that release 0.5.0 has billed", async () => {
+  const from = `${day(2)} 20:00`;
+  const seller = { name: "dep3", from, to: `${day(2)} 21:00` };
+  const buyer = { name: "dep2", from, to: `${day(3)} 02:00` };
+  const evening = { [`dep2 ${hourAt(from)}`]: [0, 3_000], [`dep3 ${hourAt(from)}`]: [1_000, 0] };
+
+  const owed = [];
+  for (const outages of [[seller], [seller, buyer]])
+    await withTreasurer(
+      async (treasurer) => {
+        await issuedEarlier(treasurer, { from: day(1), to: day(3) });
+        // The earlier bill has only the form of that release, and not its amounts, so its account is left out.
+        const bills = await treasurer.bills(`2 3 4 5 6 ${days(3, 5)}`);
+        owed.push(bills.map(({ figures }) => figures.dueMicroCoins));
+      },
+      { ...PUNCTUAL, planted: evening, outages },
+    );
+  assert.equal(owed[1], owed[0]);
+});
+
 /** Returns the transaction that gives the street another answer about sharing from 3 March on. */
 function answered(sharing) {
   const earliest = intervalIndex(hourAt(day(3)));

@@ -5,6 +5,7 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import type { Block } from "../../../core/ledger/blocks/block.ts";
 import type { Difference, FinalBlock } from "../../../core/ledger/reports/difference.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { LedgerState } from "../../../core/ledger/state/state.ts";
@@ -27,8 +28,12 @@ export type BilledBlocks = {
   readonly since: number;
   /** Returns that interval for a part. An issued bill keeps its own, so that no correction changes its settlement. */
   sinceOf(part: { readonly kept?: Bill | null }): number;
-  /** Yields the blocks after a state and before an interval, with the differences that a bill can include. */
-  after(state: Pick<LedgerState, "height">, end: number): AsyncGenerator<FinalBlock, void>;
+  /**
+   * Yields the blocks after a state and before an interval, with the differences that a bill can include.
+   *
+   * @param start the bill's own `since`, if it is an issued one
+   */
+  after(state: Pick<LedgerState, "height">, end: number, start?: number): AsyncGenerator<FinalBlock, void>;
 };
 
 export async function billedBlocks({
@@ -50,9 +55,9 @@ export async function billedBlocks({
     since,
     sinceOf: ({ kept }) =>
       kept ? (kept.finalSettlement?.sinceMs ?? Number.POSITIVE_INFINITY) / intervalMs : since,
-    async *after(state, end) {
+    async *after(state, end, start = since) {
       for await (const read of readBlocks(ledger.source, state.height + 1, ledger.head.height)) {
-        const { final, ...block } = await finalBlock(ledger, read.block);
+        const { final, ...block } = await settledSince(ledger, read.block, start);
         if (final !== undefined) times ??= await communityPeriods(ledger);
         yield final
           ? { ...block, final: { ...final, differences: final.differences.filter(isBilled) } }
@@ -61,6 +66,25 @@ export async function billedBlocks({
       }
     },
   };
+}
+
+/**
+ * Returns a block with the differences that follow from the bills since `start`. The stored ones would take back
+ * trades with readings that arrived before the start, although no bill has had those trades.
+ */
+async function settledSince(
+  ledger: ReadAccounts["ledger"],
+  block: Block,
+  start: number,
+): Promise<FinalBlock> {
+  const stored = await finalBlock(ledger, block);
+  const isAcross = ({ cause, interval, booked }: Difference) =>
+    cause === "own-reading" && interval < start && start <= booked;
+  if (!stored.final?.differences.some(isAcross)) return stored;
+
+  // The stored result outlives the earlier blocks that it was computed from.
+  const again = await finalBlock(ledger, block, start);
+  return again.final?.unchecked.length === stored.final.unchecked.length ? again : stored;
 }
 
 /** A time in which the differences of a household's keys are wanted. */

@@ -102,7 +102,8 @@ export async function sumParts(
   );
 
   let streetDifferences = 0n;
-  for await (const block of blocks.after(first, period.to)) {
+  const start = sums.find(({ since }) => Number.isFinite(since))?.since;
+  for await (const block of blocks.after(first, period.to, start)) {
     addToDues(dues, block);
     for (const one of sums) addBlock(one, block);
     const within = (block.final?.differences ?? []).filter(({ booked }) =>

@@ -42,6 +42,8 @@ export type ClosedInterval = Terms & {
 /** The closed intervals from `first` on, without a hole. */
 export type ClosedIntervals = {
   readonly first: IntervalIndex;
+  /** Late energy that was booked before this interval has kept the ledger's correction, so it never trades. */
+  readonly since: number;
   readonly intervals: ClosedInterval[];
   /** The key that each new key replaced. */
   readonly formerKeys: Map<MemberId, MemberId>;
@@ -61,8 +63,8 @@ const NO_MEMBERS: LedgerState["members"] = new Map();
 const NO_ABSENCES: LedgerState["absences"] = new Map();
 
 /** Starts to remember the intervals that follow a state. */
-export function openClosedIntervals({ nextInterval }: LedgerState): ClosedIntervals {
-  return { first: nextInterval, intervals: [], formerKeys: new Map() };
+export function openClosedIntervals({ nextInterval }: LedgerState, since = 0): ClosedIntervals {
+  return { first: nextInterval, since, intervals: [], formerKeys: new Map() };
 }
 
 /** Adds the intervals of the next block. `begun` is the result of `beginBlock` for it. */

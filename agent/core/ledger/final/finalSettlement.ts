@@ -78,8 +78,11 @@ export function rememberBlock(
     const isChecked = hasItsBlocks(closed, context, arrival);
 
     // An unchecked position counts as known before this block, so that it causes no difference here.
-    for (const { interval, position } of placement?.placed ?? [])
-      closedAt(closed, interval)?.late.push(isChecked ? position : { ...position, height: before.height });
+    for (const { interval, position } of placement?.placed ?? []) {
+      const isTraded = position.isTraded && arrival.booked >= closed.since;
+      const height = isChecked ? position.height : before.height;
+      closedAt(closed, interval)?.late.push({ ...position, isTraded, height });
+    }
     return { ...arrival, placement, isChecked };
   });
 }
