@@ -1,6 +1,6 @@
 /** Takes the one table of a workbook. Load this file with `import()`, because it brings the XML parser. */
 
-import { stringify } from "#csv-stringify";
+import { stringify } from "csv-stringify/sync";
 import type { Pausable } from "../base/pausable.ts";
 import { ConfigError } from "./configError.ts";
 import { msg } from "./message.ts";

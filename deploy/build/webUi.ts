@@ -20,6 +20,8 @@ const FOR_BROWSER = {
   charset: "utf8",
   format: "esm",
   target: ["es2022", "safari15.4", "chrome100", "firefox100"],
+  // csv-stringify only checks whether its options are buffers. Its build for browsers has 21 kB of `Buffer` for that.
+  define: { "Buffer.isBuffer": "ArrayBuffer.isView", "Buffer.from": "Uint8Array.from" },
   logLevel: "warning",
   metafile: true,
   write: false,

@@ -296,7 +296,10 @@ export const HOMES: readonly Home[] = [
   { library: /^csv-parse\/sync$/, home: /^agent\/input\/tableFile\.ts$/ },
   { library: /^jschardet$/, home: /^agent\/input\/detectEncoding\.ts$/ },
   // Not a package either: it is the library's build for Node or for a browser.
-  { library: /^#csv-stringify$/, home: /^agent\/(core\/ledger\/reports\/csv|input\/workbookTable)\.ts$/ },
+  {
+    library: /^csv-stringify\/sync$/,
+    home: /^agent\/(core\/ledger\/reports\/csv|input\/workbookTable)\.ts$/,
+  },
   { library: /^adm-zip$/, home: /^agent\/(input\/zipArchive|app\/accounts\/document\/zipFile)\.ts$/ },
   { library: /^ibantools$/, home: /^agent\/input\/iban\.ts$/ },
   { library: /^eventsource-parser$/, home: /^agent\/adapters\/http\/serverSentEvents\.ts$/ },

@@ -3,7 +3,7 @@
  *
  * @source RFC 4180
  */
-import { stringify } from "#csv-stringify";
+import { stringify } from "csv-stringify/sync";
 import { coinsText } from "../../market/coins.ts";
 
 /** The separator between cells. Spreadsheets that expect a semicolon also expect a decimal comma. */
