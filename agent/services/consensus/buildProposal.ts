@@ -63,6 +63,12 @@ import type { RoundTrips } from "./roundTrips.ts";
  */
 const MAX_PROPOSED_BYTES = 163_840;
 
+/**
+ * The most time that one block closes. A gateway signs a catch-up reading only once a block shows its gap, so a gap's
+ * lifetime must span several blocks.
+ */
+const LONGEST_BLOCK_MS = 4 * 86_400_000;
+
 /** How often a DSO checks whether the readings of a standstill have been fetched. */
 const BACKLOG_AGAIN_MS = 100;
 
@@ -181,7 +187,8 @@ export function buildProposal(input: ProposalInput): AssembledBlock {
   const pooledLate = batchBytes > MAX_BATCH_BYTES / 2 ? [] : input.readingPool.late();
   const { late, after } = chooseLateBeside(context, begun, first, pooledLate);
 
-  const maxIntervals = Math.min(input.maxIntervals ?? MAX_INTERVALS_PER_BLOCK, MAX_INTERVALS_PER_BLOCK);
+  const longest = Math.min(MAX_INTERVALS_PER_BLOCK, Math.floor(LONGEST_BLOCK_MS / context.genesis.intervalMs));
+  const maxIntervals = Math.min(input.maxIntervals ?? longest, longest);
   const intervals: (readonly SignedReading[])[] = [];
   let before = after;
   let bytesAtMost = bytesOf(transactions) + late.length * LATE_ENTRY_BYTES;
