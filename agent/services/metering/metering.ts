@@ -62,7 +62,7 @@ export class MeteringService {
   #start: Boundary | null = null;
   #counted: CountedBoundary | null = null;
   #resets: readonly CountedBoundary[];
-  /** The interval that ends at the first boundary after the clock stepped back, until a reading is measured again. */
+  /** The interval in which the clock has stepped back or may have, until a reading is measured again. */
   #steppedIn: number | null = null;
   #carry: Wh = wh(0n);
   /** The meter swaps in intervals that have not been signed yet. */
@@ -223,17 +223,19 @@ export class MeteringService {
     };
 
     // The counters are judged only under a trusted clock, because an unset one cannot say to which interval a sample
-    // belongs.
+    // belongs. If the clock has stepped back behind a swap, the new meter must not be read before the swap's interval.
+    const isBeforeSwap = this.#swaps.some(({ interval }) => interval > boundary);
     const done = this.#swaps.filter(({ interval }) => interval < boundary);
     const withPower = answers.map((answer, meterIndex) => this.#withPower(answer, meterIndex));
     this.#start =
-      trust === "unsynchronised"
+      trust === "unsynchronised" || isBeforeSwap
         ? null
         : { ...read, ...this.#counters.stated(boundary, withPower, done), time: trust };
     if (this.#start !== null) await this.#record(this.#start);
 
     // This boundary ends the previous interval and begins the next, so the first one after a start has nothing to
-    // sign.
+    // sign. Any interruption may hide a step of the clock.
+    if (before === null) this.#steppedIn = boundary - 1;
     if (this.#start === null) logger.warn("reading.withheld", { interval: boundary, clock: trust });
     else if (before === null) logger.info("metering.began", { interval: boundary, meters: meters.length });
     else await this.#signSince(before, this.#start);
@@ -375,10 +377,8 @@ export class MeteringService {
     this.#deliverAfter(intervalEndMs(interval, intervalMs), signed, onReading);
   }
 
-  /** Withdrawn readings show a step of the clock that an earlier run has seen. */
   #mustJoinGap(interval: IntervalIndex, content: ReadingDraft["content"]): boolean {
-    const hasStepped = this.#steppedIn !== null || (this.#modules.meterRecords?.withdrawals.length ?? 0) > 0;
-    if (!hasStepped || content.kind !== "measured") return false;
+    if (this.#steppedIn === null || content.kind !== "measured") return false;
     return this.#options.counters.mustJoinGap({ interval, content, hasStep: this.#steppedIn === interval });
   }
 

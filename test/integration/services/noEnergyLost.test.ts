@@ -223,6 +223,31 @@ for (const [title, { aheadMs, wrongFor, isOffline = false, restarts = "never" }]
     await home.assertSettled(6);
   });
 
+clock("during a power cut that outlasts its error loses no feed-in", async () => {
+  const home = await Home.start();
+  home.flow = FEED_IN;
+  home.setClock(4 * INTERVAL_MS);
+  await home.pass(6);
+  home.setClock(0);
+  await home.switchOffFor(6);
+  await home.pass(3);
+  await home.assertSettled(6);
+});
+
+for (const startWh of [0, 1_010_000])
+  clock(`just before a swap to a meter at ${startWh} Wh is reported raises no fault`, async () => {
+    const home = await Home.start();
+    await home.pass(1);
+    home.setClock(4 * INTERVAL_MS);
+    await home.pass(5);
+    home.setClock(0);
+    await home.pass(1);
+    const report = await home.replace("consumption", startWh);
+    await report();
+    await home.pass(5);
+    await home.assertSettled();
+  });
+
 clock("to a time before the ledger withdraws no reading of an outage", async () => {
   const home = await Home.start();
   home.disconnect();
