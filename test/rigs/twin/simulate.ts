@@ -3,7 +3,7 @@ import { inspect } from "node:util";
 import type { Bill } from "../../../agent/api/printed/bills.ts";
 import { quorum } from "../../../agent/core/consensus/quorum.ts";
 import type { Totals } from "../../../agent/core/ledger/state/memberState.ts";
-import { readWire } from "../../../agent/core/wire/envelope.ts";
+import { readWire, type WireChannel } from "../../../agent/core/wire/envelope.ts";
 import type { Transport } from "../../../agent/ports/transport.ts";
 import { issueBills } from "../../support/accounts/issueBills.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
@@ -194,28 +194,30 @@ class StreetRun {
     }
   }
 
-  /** Leaves the readings that a home holds back out of its gossip and its responses. */
+  /** Leaves the readings that a home holds back out of its messages, and its proposals, which would contain them. */
   #holdingBack(home: string, transport: Transport): Transport {
     const hold = this.#incidents.find((one) => one.kind === "holds-back" && one.home === home);
     if (hold?.kind !== "holds-back") return transport;
 
     const context = () => this.#trading.street.context;
-    const isHeld = (bytes: Uint8Array) => {
+    const isHeld = (channel: WireChannel, bytes: Uint8Array) => {
       const { roster, voters, genesis } = context();
-      const read = readWire("readings", bytes, roster.chainId, () => voters.voters);
-      if (!this.#active.has(hold) || read.kind !== "accept" || read.value.kind !== "reading") return false;
+      const read = readWire(channel, bytes, roster.chainId, () => voters.voters);
+      if (!this.#active.has(hold) || read.kind !== "accept" || read.value.kind === "transaction")
+        return false;
+      if (read.value.kind === "vote") return read.value.message.kind === "proposal";
       const { member, interval } = read.value.signed.reading;
       return (
         roster.byId.get(member)?.name === home && hold.intervals.includes(interval - genesis.firstInterval)
       );
     };
     const quiet = wrappedTransport(transport, {
-      publish: async (channel, bytes) =>
-        channel === "readings" && isHeld(bytes) ? 1 : transport.publish(channel, bytes),
+      publish: async (channel, bytes) => (isHeld(channel, bytes) ? 1 : transport.publish(channel, bytes)),
     });
     return lyingPeer(quiet, context, (answer) => ({
       ...answer,
-      readings: answer.readings.filter((bytes) => !isHeld(bytes)),
+      readings: answer.readings.filter((bytes) => !isHeld("readings", bytes)),
+      votes: answer.votes.filter((bytes) => !isHeld("votes", bytes)),
     }));
   }
 
