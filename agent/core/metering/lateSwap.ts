@@ -19,12 +19,15 @@ import { type CatchUpToSign, catchUpOf } from "./pendingCatchUps.ts";
 import type { CountedBoundary } from "./periodicCounters.ts";
 import type { BoundaryTerms } from "./statedBoundary.ts";
 import type { MeterSwap } from "./swap.ts";
+import type { GeneratorBaseline } from "./uncountedEnergy.ts";
 
 /** What a running gateway knows about its counters. */
 export type CounterHistory = {
   readonly counters: readonly (Counter | null)[];
   /** The boundaries at which new baselines started, with every meter's registers there. */
   readonly resets: readonly CountedBoundary[];
+  /** For each meter, the newest baseline that it has started by itself. */
+  readonly baselines?: readonly (GeneratorBaseline | undefined)[] | undefined;
 };
 
 /** A swap as the installer reports it. */
@@ -35,6 +38,8 @@ export type PlacedSwap = {
   readonly swap: ReportedSwap;
   /** The closed interval to which the swap belongs, or null if it belongs to the current one. */
   readonly doneIn: IntervalIndex | null;
+  /** The energy that the two meters have counted in intervals that are already stated without it. */
+  readonly lostWh?: number;
 };
 
 /**
@@ -70,7 +75,26 @@ export function placeSwap(
 
   // Otherwise the swap is still to come, and a mistyped final reading must not be settled as energy.
   const mostWh = known.believedWh * BigInt(Math.max(1, known.boundary - counter.at));
-  return risesBeyond(counter.registers, oldEnd, mostWh) ? null : { swap: reported, doneIn: null };
+  const lostWh = continues(counter.registers, oldEnd, wh(mostWh)) ? null : lostAtBaseline(reported, known);
+  if (lostWh === null)
+    return risesBeyond(counter.registers, oldEnd, mostWh) ? null : { swap: reported, doneIn: null };
+
+  // The ledger already counts this generator's new meter, so the swap may change only the serial number.
+  return { swap: { meter, oldEnd: counter.registers, newStart: counter.registers }, doneIn: null, lostWh };
+}
+
+/** Returns what both meters counted around a generator's newest baseline, or null unless the swap explains it. */
+function lostAtBaseline(
+  { meter, oldEnd, newStart }: ReportedSwap,
+  { baselines, believedWh }: CounterHistory & WatchTerms,
+): number | null {
+  const baseline = baselines?.[meter];
+  if (baseline === undefined) return null;
+
+  const mostWh = Number(believedWh) * Math.max(1, baseline.until - baseline.since);
+  const oldMeterWh = Number(oldEnd[0]) - baseline.oldWh;
+  const newMeterWh = baseline.newWh - Number(newStart[0]);
+  return [oldMeterWh, newMeterWh].every((one) => one >= 0 && one <= mostWh) ? oldMeterWh + newMeterWh : null;
 }
 
 /**

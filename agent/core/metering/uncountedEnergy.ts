@@ -22,12 +22,22 @@ import type { Counters, StatedBoundary } from "./statedBoundary.ts";
 /** Energy that is missing from the readings, from the interval `since` on. */
 export type MissedEnergy = { readonly since: number; readonly energy: EnergyFlows };
 
+/** A new baseline that a generator has started by itself, between the boundaries `since` and `until`. */
+export type GeneratorBaseline = {
+  readonly since: number;
+  readonly until: number;
+  /** The last register that a reading states before the baseline. */
+  readonly oldWh: number;
+  readonly newWh: number;
+};
+
 /** What a boundary has shown about one meter. */
 export type MeterFinding = {
   readonly observed: Observations | undefined;
   readonly isSwapped: boolean;
   /** Set if the meter starts a new baseline. */
   readonly reset: MissedEnergy | null;
+  readonly baseline?: GeneratorBaseline | undefined;
 };
 
 /** A loss is a fault for this long, and a further loss of the same meter in that time is added to it. */
@@ -103,14 +113,13 @@ export function lossAtReset(place: number, reset: Reset, terms: WatchTerms): Mis
 
   // The register that was reset loses what has flowed since its last accepted value.
   const { registers, stepWh } = observe(before.observed, sample, terms);
-  const own = missedBy(registers, [true, true], sample.role);
+  const own = missedBy(registers, [true, true], sample.role)?.energy ?? countedSinceZero(place, reset, terms);
   const standing = registers.filter(({ uncounted }) => standsStill(uncounted, { stepWh, isYield: false }));
 
   // A reset that ends the whole reading's baseline also drops what the meters had counted since their last reported
   // values.
-  const endsAll = stated.isNewBase || stated.sample.some((one) => one.kind === "sampled" && one.hasJumped);
   const unsettled = read.flatMap(({ role }, at) => {
-    if (at !== place && !(endsAll && decidesPosition(role, read))) return [];
+    if (at !== place && !(endsAll(stated) && decidesPosition(role, read))) return [];
     const starts = (reported[at] ?? known[at])?.registers ?? [];
     const ends = (at === place ? before : stated.counters[at])?.registers ?? [];
     const mostWh = terms.believedWh * BigInt(terms.boundary - (reported[at] ?? before).at);
@@ -123,8 +132,37 @@ export function lossAtReset(place: number, reset: Reset, terms: WatchTerms): Mis
 
   return {
     since: Math.min(before.at, ...standing.flatMap(({ uncounted }) => uncounted.since ?? [])),
-    energy: unsettled.reduce(addFlows, own?.energy ?? NO_FLOWS),
+    energy: unsettled.reduce(addFlows, own),
   };
+}
+
+/** Returns the baseline that the meter at `place` starts, if it is a generator and the other meters keep theirs. */
+export function generatorBaseline(
+  place: number,
+  { known, reported, read, stated }: Reset,
+): GeneratorBaseline | undefined {
+  const before = reported[place] ?? known[place];
+  const after = stated.counters[place];
+  if (!before || !after || read[place]?.role !== "generation" || endsAll(stated)) return undefined;
+
+  const since = Math.min(before.at, known[place]?.at ?? before.at);
+  return { since, until: after.at, oldWh: Number(before.registers[0]), newWh: Number(after.registers[0]) };
+}
+
+function endsAll({ isNewBase, sample }: StatedBoundary): boolean {
+  return isNewBase || sample.some((one) => one.kind === "sampled" && one.hasJumped);
+}
+
+/** A generator that reports no power shows its loss only by what it has counted since it started again from zero. */
+function countedSinceZero(place: number, reset: Reset, { ratedWh }: WatchTerms): EnergyFlows {
+  const sample = reset.read[place];
+  const baseline = generatorBaseline(place, reset);
+  if (baseline === undefined || sample?.kind !== "sampled" || sample.activePowerW !== null) return NO_FLOWS;
+
+  const { since, until, oldWh, newWh } = baseline;
+  return newWh < oldWh && newWh <= Number(ratedWh) * (until - since)
+    ? flowsOf("generation", [newWh])
+    : NO_FLOWS;
 }
 
 /** Behind a grid meter, a generation meter decides only the fuel of the export. */

@@ -187,7 +187,10 @@ export function buildProposal(input: ProposalInput): AssembledBlock {
   const pooledLate = batchBytes > MAX_BATCH_BYTES / 2 ? [] : input.readingPool.late();
   const { late, after } = chooseLateBeside(context, begun, first, pooledLate);
 
-  const longest = Math.min(MAX_INTERVALS_PER_BLOCK, Math.floor(LONGEST_BLOCK_MS / context.genesis.intervalMs));
+  const longest = Math.min(
+    MAX_INTERVALS_PER_BLOCK,
+    Math.floor(LONGEST_BLOCK_MS / context.genesis.intervalMs),
+  );
   const maxIntervals = Math.min(input.maxIntervals ?? longest, longest);
   const intervals: (readonly SignedReading[])[] = [];
   let before = after;

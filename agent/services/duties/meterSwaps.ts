@@ -33,7 +33,7 @@ export type SwapStatementRefusal = SwapEffectRefusal | "SWAP_NOT_NOW";
 /** The part of the metering service that a swap needs. */
 export type SwappedMetering = Pick<
   MeteringService,
-  "beginSwap" | "announce" | "forgetSwap" | "forgetLoss" | "counterHistory" | "isResetWaiting"
+  "beginSwap" | "announce" | "forgetSwap" | "forgetLoss" | "correctLoss" | "counterHistory" | "isResetWaiting"
 >;
 
 /** The dependencies of {@link swapMeter}. */
@@ -99,6 +99,7 @@ export async function swapMeter(
   });
   const gap = doneIn === null ? undefined : gapAround(coverage, doneIn, doneIn);
   if (gap !== undefined) await metering.forgetLoss(meter, gap);
+  if (placed.lostWh !== undefined) await metering.correctLoss(meter, placed.lostWh);
   return accept(signed);
 }
 

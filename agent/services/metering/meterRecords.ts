@@ -12,6 +12,7 @@ import { intervalHours, type Observations } from "../../core/metering/observatio
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import {
   decidesPosition,
+  type GeneratorBaseline,
   joinedLosses,
   lossAfterStandstill,
   type MeterFinding,
@@ -19,7 +20,7 @@ import {
   NO_FLOWS,
   standstillOf,
 } from "../../core/metering/uncountedEnergy.ts";
-import { HOUR_MS, type IntervalIndex } from "../../core/units.ts";
+import { HOUR_MS } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -116,6 +117,11 @@ export class MeterRecords {
     return meters.map(({ point = null }, place) => this.#records.get(keyOf(point, place))?.observed);
   }
 
+  /** Returns the newest baselines of a household's or a metering point's generators. */
+  baselinesOf(meters: readonly MeteredMeter[]): readonly (GeneratorBaseline | undefined)[] {
+    return meters.map(({ point = null }, place) => this.#records.get(keyOf(point, place))?.baseline);
+  }
+
   /** Records what a boundary has shown about a household's or a metering point's meters. */
   async note(
     meters: readonly MeteredMeter[],
@@ -126,16 +132,17 @@ export class MeterRecords {
     let isDue = this.#modules.clock.monotonicMs() - this.#writtenAtMs >= WRITE_EVERY_MS;
     for (const [meter, metered] of meters.entries()) {
       const { point = null, role } = metered;
-      const { observed, reset = null, isSwapped = false } = findings[meter] ?? {};
+      const { observed, reset = null, isSwapped = false, baseline: started } = findings[meter] ?? {};
       if (reset || isSwapped) this.#balances?.startBase({ point, meter });
 
       const before = this.#records.get(keyOf(point, meter));
-      const record = observed && { point, meter, role, serial: serialOf(meter), observed };
+      const baseline = started ?? (reset || isSwapped ? undefined : before?.baseline);
+      const record = observed && { point, meter, role, serial: serialOf(meter), observed, baseline };
       if (record !== undefined) this.#records.set(keyOf(point, meter), record);
       else if (isSwapped) this.#records.delete(keyOf(point, meter));
       else continue;
       this.#hasUnwritten = true;
-      isDue ||= stateOf(before) !== stateOf(record);
+      isDue ||= started !== undefined || stateOf(before) !== stateOf(record);
       if (!decidesPosition(role, meters)) continue;
       if (record && reset) this.#addLoss(record, reset, record.observed.at);
       else if (before)
@@ -145,13 +152,24 @@ export class MeterRecords {
   }
 
   /** Removes the loss of a meter's reset at a boundary, because a reported swap settles its energy. */
-  forgetLoss(meters: readonly MeteredMeter[], meter: number, boundary: IntervalIndex): Promise<void> {
+  forgetLoss(meters: readonly MeteredMeter[], meter: number, boundary: number): Promise<void> {
     const resetAtMs = boundary * this.#modules.context.genesis.intervalMs;
     const point = meters[meter]?.point ?? null;
     this.#losses = this.#losses.filter(
       (loss) => loss.point !== point || loss.meter !== meter || loss.untilMs !== resetAtMs,
     );
     return this.#writeChange();
+  }
+
+  /** Replaces the estimated loss at a generator's newest baseline with the energy that a reported swap shows. */
+  async correctLoss(meters: readonly MeteredMeter[], meter: number, exportWh: number): Promise<void> {
+    const record = this.#records.get(keyOf(meters[meter]?.point ?? null, meter));
+    if (record?.baseline === undefined || !decidesPosition(record.role, meters)) return;
+
+    const { since, until } = record.baseline;
+    void this.forgetLoss(meters, meter, until);
+    this.#addLoss(record, { since, energy: { importWh: 0, exportWh } }, until);
+    await this.#writeChange();
   }
 
   /** The newest gaps that the ledger has dropped, oldest first. */

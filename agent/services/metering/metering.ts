@@ -21,31 +21,19 @@ import {
   countedBoundary,
   openingSample,
 } from "../../core/metering/periodicCounters.ts";
-import type { MissingReason, SignedReading, TimeStatus } from "../../core/metering/reading.ts";
+import type { MissingReason, SignedReading } from "../../core/metering/reading.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import { MAX_SWAPS, type MeterSwap } from "../../core/metering/swap.ts";
 import { type IntervalIndex, intervalIndex, type UnixMs, unixMs, type Wh, wh } from "../../core/units.ts";
 import type { Cancel } from "../../ports/clock.ts";
 import type { MeterSample } from "../../ports/meter.ts";
 import { frameKeeper, type KeepFrames } from "./frameKeeper.ts";
-import type { MeteringModules, MeteringOptions } from "./meteringModules.ts";
+import type { Boundary, MeteringModules, MeteringOptions } from "./meteringModules.ts";
 import { type LastSample, MeterReader } from "./meterReader.ts";
 import { sampledMeter } from "./meterRegisters.ts";
 import { MeterSerials } from "./meterSerials.ts";
-import { OwnCounters, type StatedCounters } from "./ownCounters.ts";
+import { OwnCounters } from "./ownCounters.ts";
 import type { ReadingDraft } from "./ownReadings.ts";
-import type { IsSignable } from "./signableIntervals.ts";
-
-type Boundary = StatedCounters & {
-  readonly boundary: IntervalIndex;
-  readonly time: TimeStatus;
-  readonly monotonicMs: number;
-  /**
-   * The test as of this boundary. If a block closes the interval while it is being measured, it is still
-   * signed, as a late reading.
-   */
-  readonly isSignable: IsSignable;
-};
 
 /** The most intervals that are signed at once after the process was paused: as many as fit into one block. */
 const MAX_GAP_INTERVALS = 96;
@@ -132,7 +120,8 @@ export class MeteringService {
    */
   counterHistory(): CounterHistory & WatchTerms {
     const terms = this.#options.counters.terms(this.#nextBoundary());
-    return { counters: this.#counters.known(this.#swaps), resets: this.#resets, ...terms };
+    const baselines = this.#modules.meterRecords?.baselinesOf(this.#modules.meters);
+    return { counters: this.#counters.known(this.#swaps), resets: this.#resets, baselines, ...terms };
   }
 
   /** Returns true while a reset that this gateway has reported is not yet on the ledger. */
@@ -165,6 +154,11 @@ export class MeteringService {
     const { meters, meterRecords } = this.#modules;
     const reset = this.#resets.findLast(({ boundary }) => from < boundary && boundary <= to + 2);
     if (reset !== undefined) await meterRecords?.forgetLoss(meters, meter, reset.boundary);
+  }
+
+  /** Records the energy that a generator's swap, which was reported late, leaves unsettled. */
+  async correctLoss(meter: number, lostWh: number): Promise<void> {
+    await this.#modules.meterRecords?.correctLoss(this.#modules.meters, meter, lostWh);
   }
 
   /** Records a swap that is not yet in a block, including one from an earlier run. */

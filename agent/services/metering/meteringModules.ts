@@ -1,7 +1,8 @@
 /** The settings and dependencies of the metering service. */
 
 import type { GenesisBody } from "../../core/membership/genesis.ts";
-import type { SignedReading } from "../../core/metering/reading.ts";
+import type { SignedReading, TimeStatus } from "../../core/metering/reading.ts";
+import type { IntervalIndex } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { FrameStore } from "../../ports/frameStore.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -9,7 +10,7 @@ import type { OwnBaseline } from "./baselines.ts";
 import type { CounterSeries } from "./counterSeries.ts";
 import type { MeteredMeter } from "./meterReader.ts";
 import type { MeterRecords } from "./meterRecords.ts";
-import type { CounterFacts } from "./ownCounters.ts";
+import type { CounterFacts, StatedCounters } from "./ownCounters.ts";
 import type { OwnReadings } from "./ownReadings.ts";
 import type { IsSignable } from "./signableIntervals.ts";
 
@@ -40,4 +41,16 @@ export type MeteringModules = {
   readonly onReading: (signed: SignedReading) => void;
   readonly logger: Logger;
   readonly onFault: (error: unknown) => void;
+};
+
+/** What the service has read at an interval boundary. */
+export type Boundary = StatedCounters & {
+  readonly boundary: IntervalIndex;
+  readonly time: TimeStatus;
+  readonly monotonicMs: number;
+  /**
+   * The test as of this boundary. If a block closes the interval while it is being measured, it is still
+   * signed, as a late reading.
+   */
+  readonly isSignable: IsSignable;
 };

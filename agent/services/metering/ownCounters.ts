@@ -27,7 +27,7 @@ import {
   statedBoundary,
 } from "../../core/metering/statedBoundary.ts";
 import type { MeterSwap } from "../../core/metering/swap.ts";
-import { lossAtReset, type MeterFinding } from "../../core/metering/uncountedEnergy.ts";
+import { generatorBaseline, lossAtReset, type MeterFinding } from "../../core/metering/uncountedEnergy.ts";
 import { expectedRegisters } from "../../core/metering/validate.ts";
 import { type IntervalIndex, intervalIndex, wh } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -128,12 +128,12 @@ export class OwnCounters {
       return isAdopted && !hasOnlyGainedExport(before, meter, terms) ? [place] : [];
     });
 
+    const reset = { known, reported: resets.length > 0 ? this.#reported() : [], read, stated };
     const findings = counters.map((counter, place) => ({
       observed: counter?.observed,
       isSwapped: swaps.some(({ meter }) => meter === place),
-      reset: resets.includes(place)
-        ? lossAtReset(place, { known, reported: this.#reported(), read, stated }, terms)
-        : null,
+      reset: resets.includes(place) ? lossAtReset(place, reset, terms) : null,
+      baseline: resets.includes(place) ? generatorBaseline(place, reset) : undefined,
     }));
 
     // The counters change last, because the findings compare the old ones with the new.

@@ -5,6 +5,7 @@
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import type { IntervalRun } from "../../core/metering/droppedGaps.ts";
 import { HOURS_PER_DAY, type Observations } from "../../core/metering/observations.ts";
+import type { GeneratorBaseline } from "../../core/metering/uncountedEnergy.ts";
 import type { Withdrawal } from "./misdated.ts";
 import {
   ENERGIES,
@@ -23,6 +24,8 @@ import {
 /** A meter and its observations. */
 export type MeterRecord = Pick<CounterMismatch, "point" | "meter" | "role" | "serial"> & {
   readonly observed: Observations;
+  /** A generator's newest baseline, by which a swap that is reported late is recognised. */
+  readonly baseline?: GeneratorBaseline | undefined;
 };
 
 /** A gap that the ledger has dropped. `point` is null for the gateway's own home. */
@@ -67,8 +70,9 @@ const isObserved = object(
   },
   "stepWh",
 );
+const isBaseline = object({ since: isWhole, until: isWhole, oldWh: isWhole, newWh: isWhole });
 const isStored = object({
-  meters: listOf(object({ ...METER, observed: isObserved })),
+  meters: listOf(object({ ...METER, observed: isObserved, baseline: optional(isBaseline) })),
   losses: listOf(
     object({
       ...METER,

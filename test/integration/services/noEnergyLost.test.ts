@@ -124,7 +124,7 @@ class Home {
   }
 
   /** Connects the home, lets some intervals pass without energy, and compares the ledger with what has flowed. */
-  async assertSettled(intervals = 3): Promise<void> {
+  async assertSettled(intervals = 3, lostGeneratedWh = 0): Promise<void> {
     const { street } = this;
     street.hub.heal();
     this.flow = { generatedWh: 0, consumedWh: 0 };
@@ -136,8 +136,9 @@ class Home {
     const { totals } = state.members.get(memberIdOf(enrolmentOf(HOME).body.publicKey))!;
     const generated = Number(totals.generated + totals.corrected.generated);
     const consumed = Number(totals.consumed + totals.corrected.consumed);
-    assert.equal({ generated, consumed }, this.#flowed);
-    assert.equal([faults, this.gateway.faults, state.offences.size], [[], [], 0]);
+    assert.equal({ generated: generated + lostGeneratedWh, consumed }, this.#flowed);
+    const expected = lostGeneratedWh > 0 ? ["METER_ENERGY_LOST"] : [];
+    assert.equal([faults, this.gateway.faults, state.offences.size], [expected, [], 0]);
   }
 }
 
@@ -319,6 +320,25 @@ swap(
     await home.assertSettled();
   },
 );
+
+for (const startWh of [0, 7_500])
+  swap(`names the energy that a generator's own baseline at ${startWh} Wh has left unsettled`, async () => {
+    const home = await Home.start();
+    await home.pass(1);
+    const { intervalMs } = home.street.context.genesis;
+    const sinceMs = Math.floor(home.street.clock.nowMs() / intervalMs) * intervalMs;
+    const report = await home.replace("generation", startWh);
+    await home.pass(4);
+    if (startWh === 0) assert.equal(await home.meterFaults(), ["METER_ENERGY_LOST"]);
+    await home.switchOffFor(0);
+    await report();
+    await home.pass(1);
+
+    const { counterMismatches } = await home.gateway.agent.status();
+    const losses = counterMismatches.map((loss) => [loss.sinceMs, loss.untilMs, loss.implied.exportWh]);
+    assert.equal(losses, [[sinceMs, sinceMs + 2 * intervalMs, 400]]);
+    await home.assertSettled(3, 400);
+  });
 
 swap("settles two meters that were replaced together", async () => {
   const home = await Home.start();
