@@ -356,7 +356,7 @@ commands("verify proves the statements, and finds a line that was changed or lef
     ["BLOCK_WRONG_PARENT", archiveOf(inclusionProofs.toSpliced(8, 1))],
     ["BLOCK_WRONG_HASH", archiveOf(inclusionProofs.slice(0, -1))],
     ["VOLUME_MISNAMED", (await pruned.statements.archive(257))!],
-    ["VOLUME_NEWER", encode([2])],
+    ["VOLUME_NEWER", encode([3])],
   ] as const) {
     const disk = withArchives(pruned);
     await disk.statements.keep(span!, archive);
