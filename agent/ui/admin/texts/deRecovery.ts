@@ -54,7 +54,7 @@ export const deRecovery: typeof enRecovery = {
   unable: "Ihr Gateway kann nicht teilnehmen",
   unableText: "Beheben Sie die anderen Probleme unter „Status“. Gibt es keine, informieren Sie die Verwaltung: Ihr Gateway hat seinen Stand vielleicht für eine Anfrage an einem anderen Gateway gemeldet, oder es braucht einen Installateur.",
   confirmTitle: "Ihre Bestätigung",
-  confirmText: "Bestätigen Sie nur, wenn Sie mit den obigen Angaben einverstanden sind. Sobald genügend Haushalte bestätigt haben, startet Ihr Gateway neu und bestätigt bis zum Abschluss der Wiederherstellung keine Abrechnungen mehr. Sie können das nicht zurücknehmen. Bestätigen Sie zu spät, entgeht Ihnen der Handel für die Zeit des Stillstands.",
+  confirmText: "Bestätigen Sie nur, wenn Sie mit den obigen Angaben einverstanden sind. Sobald genügend Haushalte bestätigt haben, startet Ihr Gateway neu und bestätigt bis zum Abschluss der Wiederherstellung keine Abrechnungen mehr. Sie können das nicht zurücknehmen.",
   confirm: "Wiederherstellung bestätigen",
   joinText: "Ihr Gateway startet neu und macht mit den anderen Haushalten weiter. Bis dahin wird Ihre Energie nicht abgerechnet. Rechnen die anderen schon wieder ab, wird Ihre bisherige Energie nachträglich abgerechnet. Sie können das nicht zurücknehmen.",
   join: "Der Gemeinschaft wieder beitreten",

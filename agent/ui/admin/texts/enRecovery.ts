@@ -56,7 +56,7 @@ export const enRecovery = {
   unable: "Your gateway cannot take part",
   unableText: "Fix the other problems that Health shows. If there are none, tell the administrator: your gateway may have reported for a request on another gateway, or may need an installer.",
   confirmTitle: "Your confirmation",
-  confirmText: "Confirm only if you agree with what is stated above. When enough households have confirmed, your gateway restarts and confirms no more settlements until the recovery is complete. You cannot take this back. If you confirm too late, you lose your trades for the time of the standstill.",
+  confirmText: "Confirm only if you agree with what is stated above. When enough households have confirmed, your gateway restarts and confirms no more settlements until the recovery is complete. You cannot take this back.",
   confirm: "Confirm the recovery",
   joinText: "Your gateway restarts and continues with the other homes. Your energy is not settled until then. If the others have already resumed, your energy up to now is settled late. You cannot take this back.",
   join: "Join the recovered street",
