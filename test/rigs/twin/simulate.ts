@@ -176,13 +176,14 @@ class StreetRun {
     }
     if (!isOff && this.#switchedOff.delete(home)) await street.restart(home);
     await street.clock.advance(UNSKIPPED_MS);
-    if (!isOff) await this.#reportSwaps(home);
+    await this.#reportSwaps();
   }
 
-  async #reportSwaps(home: string): Promise<void> {
+  /** After `SWAP_NOT_NOW`, the installer repeats the report, as the manual says. */
+  async #reportSwaps(): Promise<void> {
     for (const [swap, oldEndWh] of this.#unreported) {
-      if (swap.home !== home || this.#active.has(swap)) continue;
-      this.#unreported.delete(swap);
+      const { home } = swap;
+      if (this.#switchedOff.has(home) || this.#active.has(swap)) continue;
       const taken = await this.#trading.street.gateway(home).agent.governance.swapMeter({
         role: swap.role,
         oldSerial: `${home}-${swap.role === "generation" ? 1 : 2}`,
@@ -190,6 +191,8 @@ class StreetRun {
         oldEndWh: [oldEndWh],
         newStartWh: [swap.startWh],
       });
+      if (taken.kind !== "accept" && taken.code === "SWAP_NOT_NOW") continue;
+      this.#unreported.delete(swap);
       if (taken.kind !== "accept") this.#faults.push(`the swap of ${home} was refused with ${taken.code}`);
     }
   }
@@ -244,9 +247,12 @@ class StreetRun {
     let quiet = 0;
     for (let passed = 0; quiet < QUIET_INTERVALS && passed < MOST_INTERVALS_AFTER; passed += 1) {
       await trading.skipTo((Math.floor(trading.nowMs / intervalMs) + 1.75) * intervalMs);
-      quiet = waiting().length === 0 ? quiet + 1 : 0;
+      await this.#reportSwaps();
+      quiet = waiting().length + this.#unreported.size === 0 ? quiet + 1 : 0;
     }
     for (const { name } of waiting()) this.#faults.push(`the outbox of ${name} never became empty`);
+    for (const { home } of this.#unreported.keys())
+      this.#faults.push(`the swap of ${home} was never accepted`);
   }
 
   /** Days count from the midnight before the street's first interval. */
