@@ -101,13 +101,17 @@ async function compareBill(tab: Tab, { bill, directory }: Street): Promise<void>
 async function compareMonth(tab: Tab, street: Street): Promise<void> {
   const billed = billedKinds(street.bill);
   const of = (...kinds: string[]) => sum(kinds.map((kind) => billed[kind].micro));
+  const late = street.bill.figures.lines.filter(({ kind }) => kind === "late");
+  const lateSale = late.find(({ isSale }) => isSale);
+  const latePurchase = late.find(({ isSale }) => !isSale);
+  assert.ok(lateSale?.cents && latePurchase?.cents, "late energy without an interval flowed both ways");
+  const lateSold = -Number(lateSale.microCoins);
   const expected = [
-    cents(of("sold", "supplier-fed-in")),
-    -cents(of("bought", "supplier-bought", "fee", "correction")),
+    cents(of("sold", "supplier-fed-in") + lateSold),
+    -cents(of("bought", "supplier-bought", "fee", "correction") - lateSold),
     street.bill.savedCents,
   ];
   assert.ok(expected.every((one) => Number(one) > 10));
-  assert.ok(billed.correction.micro < 0, "a part of the late energy has no interval, and is a cost");
 
   const year = await screen(tab, "money/year/0");
   assert.equal(amountsAfter(year, "Mar", 3), expected, "the month's row under Year");
@@ -116,9 +120,12 @@ async function compareMonth(tab: Tab, street: Street): Promise<void> {
   assert.equal(await sensorsForMarch(street), expected, "Home Assistant");
 
   const summary = await street.atHome(`statement --summary ${MARCH}`);
+  const shown = (label: string) =>
+    centsOfText(new RegExp(`${label}\\s[^€]*?(\\S*€[\\d.]+)`).exec(month)?.[1]);
+  assert.is(shown("Delivery settled late"), -lateSale.cents);
   for (const [kind, [, onScreen, inText]] of Object.entries(KINDS)) {
     const line = billed[kind].cents;
-    assert.is(centsOfText(new RegExp(`${onScreen}\\s[^€]*?(\\S*€[\\d.]+)`).exec(month)?.[1]), line, onScreen);
+    assert.is(shown(onScreen), kind === "correction" ? -latePurchase.cents : line, onScreen);
     assert.is(centsOfText(new RegExp(`${inText} +(\\S+)`).exec(summary)?.[1]), line, inText);
   }
   assert.is(centsOfText(/supplier alone +(\S+)/.exec(summary)?.[1]), street.bill.savedCents);
@@ -260,7 +267,7 @@ async function downloadedRows(tab: Tab, { directory }: Street, path: string) {
   return csvRows(await readFile(await tab.saveDownload(directory)));
 }
 
-/** Returns the bill's line of each kind, with the sign of a statement. Only late energy has two, which Money nets. */
+/** Returns the bill's line of each kind, with the sign of a statement. Only late energy has two, which a statement nets. */
 function billedKinds({ figures }: Bill) {
   return Object.fromEntries(
     Object.entries(KINDS).map(([kind, [onBill]]) => {

@@ -186,7 +186,7 @@ function isCurrent({ ledger, sync }: StatusView, totals: MoneyTotals): boolean {
 function add(totals: MoneyTotals, lines: readonly StatementLine[]): void {
   const sums = openSums();
   for (const line of lines) addLine(sums, line.isUnregistered ? withSupplierAlone(line) : line);
-  const { earned, paid } = periodMoney(sums.money, sums.offLedger);
+  const { earned, paid } = periodMoney(sums.money, sums.offLedger, sums.lateSold);
   totals.compensation += earned;
   totals.cost += paid;
   totals.saved += sums.offLedger.get("saved") ?? 0n;

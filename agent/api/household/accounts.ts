@@ -39,6 +39,9 @@ export const periodSums = z.object({
     .describe(
       "The part of all `coins` that comes from the final settlement, and is not in the ledger's balance.",
     ),
+  lateSold: microCoinsText
+    .optional()
+    .describe("The part of `coins.correction` that the final settlement pays for delivered energy."),
   isProvisional: z
     .literal(true)
     .optional()

@@ -68,6 +68,8 @@ type Row = readonly [
   offLedger?: readonly StoredAmount[],
   /** The part of the micro-coins that comes from the final settlement. */
   differences?: StoredAmount,
+  /** The part of the late energy's amount that is a sale. */
+  lateSold?: StoredAmount,
 ];
 
 type IntervalRange = { readonly from: number; readonly to: number };
@@ -77,6 +79,7 @@ export class HouseholdSums {
   intervals = 0;
   missing = 0;
   differences = 0n;
+  lateSold = 0n;
   readonly energyWh = new Map<string, number>();
   readonly coins = new Map<string, bigint>();
   readonly offLedger = new Map<OffLedgerName, bigint>();
@@ -104,6 +107,7 @@ export class HouseholdSums {
     for (const [kind, amount] of sums.money) addTo(this.coins, kind, amount);
     for (const [name, amount] of sums.offLedger) addTo(this.offLedger, name, amount);
     this.differences += sums.differences;
+    this.lateSold += sums.lateSold;
     return Object.keys(statement.energy);
   }
 
@@ -139,6 +143,7 @@ export class HouseholdSums {
       coins: amountTexts(this.coins),
       ...(this.offLedger.size > 0 && { offLedger: amountTexts(this.offLedger) }),
       ...(this.differences !== 0n && { differences: `${this.differences}` }),
+      ...(this.lateSold !== 0n && { lateSold: `${this.lateSold}` }),
     };
   }
 
@@ -149,6 +154,7 @@ export class HouseholdSums {
       money: this.coins as Map<SumKind, bigint>,
       offLedger: this.offLedger,
       differences: this.differences,
+      lateSold: this.lateSold,
       missingIntervals: this.missing,
     };
   }
@@ -160,6 +166,7 @@ export class HouseholdSums {
     this.intervals += row[0];
     this.missing += row[1];
     if (row[6] !== undefined) this.differences += BigInt(row[6]);
+    if (row[7] !== undefined) this.lateSold += BigInt(row[7]);
     for (let at = 0; at < energyWh.length; at += 2)
       this.#addEnergy(energyNames[energyWh[at] ?? 0] ?? "", energyWh[at + 1] ?? 0);
     for (let at = 0; at < coins.length; at += 2)
@@ -268,8 +275,14 @@ class RowsBuilder {
         OFF_LEDGER_NAMES.indexOf(name),
         storedAmount(amount),
       ]);
-      if (sums.differences !== 0n)
-        return [...row, isContinued ? 1 : 0, offLedger, storedAmount(sums.differences)];
+      if (sums.differences !== 0n || sums.lateSold !== 0n)
+        return [
+          ...row,
+          isContinued ? 1 : 0,
+          offLedger,
+          storedAmount(sums.differences),
+          storedAmount(sums.lateSold),
+        ];
       if (offLedger.length > 0) return [...row, isContinued ? 1 : 0, offLedger];
       return isContinued ? [...row, 1] : row;
     });
@@ -305,6 +318,7 @@ function joined(rows: readonly Row[]): Row {
     0,
     rows.flatMap((row) => row[5] ?? []),
     storedAmount(rows.reduce((sum, row) => sum + BigInt(row[6] ?? 0), 0n)),
+    storedAmount(rows.reduce((sum, row) => sum + BigInt(row[7] ?? 0), 0n)),
   ];
 }
 

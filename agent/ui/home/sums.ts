@@ -67,7 +67,10 @@ export function energyOf(sums: PeriodSums, side: Side): number {
  * Returns a period's money. Each figure is its exact amount, rounded once, so it is the same wherever it appears. As on a
  * bill, a row `rounding` makes a list add up to its rounded total.
  */
-export function moneyOf({ coins, offLedger = {}, posted }: PeriodSums, digits: number): Money {
+export function moneyOf(
+  { coins, offLedger = {}, posted, lateSold = "0" }: PeriodSums,
+  digits: number,
+): Money {
   const exact = (amounts: Readonly<Record<string, string>>) =>
     new Map(Object.entries(amounts).map(([name, micro]) => [name, BigInt(micro)]));
   const round = (micro: bigint | string) => Number(roundedCoins(BigInt(micro), digits));
@@ -81,7 +84,7 @@ export function moneyOf({ coins, offLedger = {}, posted }: PeriodSums, digits: n
   const money = exact(coins);
   if (posted !== undefined) addTo(money, "payment", -BigInt(posted));
 
-  const { street, supplier, earned, paid } = periodMoney(money, exact(offLedger));
+  const { street, supplier, earned, paid } = periodMoney(money, exact(offLedger), BigInt(lateSold));
   const { saved, wouldSave } = offLedger;
   return {
     street: rowsOf(street),
@@ -139,7 +142,7 @@ export function mergeSums(periods: readonly PeriodSums[]): PeriodSums {
     return sums;
   };
   const count = (field: "intervals" | "missing") => total(periods.map((period) => period[field]));
-  const part = (field: "posted" | "differences") =>
+  const part = (field: "posted" | "differences" | "lateSold") =>
     periods.some((period) => field in period) && {
       [field]: `${periods.reduce((sum, period) => sum + BigInt(period[field] ?? 0), 0n)}`,
     };
@@ -151,6 +154,7 @@ export function mergeSums(periods: readonly PeriodSums[]): PeriodSums {
     offLedger: amounts("offLedger"),
     ...part("posted"),
     ...part("differences"),
+    ...part("lateSold"),
     ...(periods.some(({ isProvisional }) => isProvisional) && { isProvisional: true }),
   };
 }

@@ -17,7 +17,7 @@ export type PeriodMoney = {
   readonly paid: bigint;
 };
 
-const EARNED = ["sold", "supplier-fed-in", "call-reward"];
+const EARNED = ["sold", "supplier-fed-in", "call-reward", "late-sold"];
 /** These kinds move money without energy, so they are neither earned nor paid. */
 const TRANSFERS = ["payment", "issued", "booked"];
 /** The kind of line behind each amount that the household settles with its own supplier. */
@@ -28,16 +28,24 @@ const DIRECT_KINDS = {
   networkCharge: "network-charge",
 };
 
-/** Divides a period's sums into earnings and costs. Late energy is counted by the sign of its sum. */
+/**
+ * Divides a period's sums into earnings and costs.
+ *
+ * @param lateSold the part of the late energy that a bill lists as a sale. The rest is counted by the sign of its sum.
+ */
 export function periodMoney(
   money: ReadonlyMap<string, bigint>,
   offLedger: ReadonlyMap<string, bigint>,
+  lateSold: bigint,
 ): PeriodMoney {
   const supplier = Object.entries(DIRECT_KINDS).flatMap(([name, kind]): KindSum[] => {
     const amount = offLedger.get(name);
     return amount === undefined ? [] : [[kind, amount]];
   });
-  const street = [...money].filter(
+  const divided = new Map(money);
+  if (lateSold !== 0n)
+    divided.set("correction", (money.get("correction") ?? 0n) - lateSold).set("late-sold", lateSold);
+  const street = [...divided].filter(
     ([kind, amount]) => amount !== 0n || !supplier.some(([other]) => other === kind),
   );
 

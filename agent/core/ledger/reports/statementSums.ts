@@ -9,6 +9,7 @@ import { addTo } from "../../integers.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { type MicroCoins, microCoins, type Wh, wh } from "../../units.ts";
 import type { SettledInterval } from "../settlement/settledInterval.ts";
+import type { Difference } from "./difference.ts";
 import { SECTIONS } from "./lineRef.ts";
 import { possibleSaving, savedBy } from "./savings.ts";
 import { changeOf, type LineKind, type StatementLine } from "./statementLine.ts";
@@ -64,6 +65,8 @@ export type RunningSums = {
   readonly metered: Map<"generated" | "consumed" | "deficit" | "excess", bigint>;
   /** The part of `money` that comes from the final settlement, and is not in the ledger's balance. */
   differences: bigint;
+  /** The part of the kind `correction` that the final settlement pays for delivered energy. */
+  lateSold: bigint;
   /** The number of intervals that closed without a reading from the household. */
   missingIntervals: number;
 };
@@ -85,15 +88,18 @@ export function openSums(): RunningSums {
     given: new Map(),
     metered: new Map(),
     differences: 0n,
+    lateSold: 0n,
     missingIntervals: 0,
   };
 }
 
 /** Adds a line to the sums. */
-export function addLine(sums: RunningSums, line: StatementLine): void {
+export function addLine(sums: RunningSums, line: StatementLine | Difference): void {
   const { kind, amount, fee, carbon, received, given, direct, alone } = line;
   addTo(sums.money, kind, amount);
   sums.differences += changeOf(line) - ledgerChangeOf(line);
+  // A reversal cancels the ledger's correction, so neither of them is a sale.
+  if ("cause" in line && line.cause !== "reversal") sums.lateSold += line.soldAmount ?? 0n;
   if (fee !== 0n) addTo(sums.money, "fee", -fee);
   if (carbon !== 0n) addTo(sums.money, "carbon", -carbon);
   addTo(sums.received, kind, received);
@@ -135,14 +141,15 @@ export function addMetered(
 /** Adds up the sums of consecutive periods, which must be sorted oldest first. */
 export function joinedSums(parts: readonly RunningSums[]): RunningSums {
   const whole = openSums();
-  for (const { money, offLedger, received, given, metered, differences, missingIntervals } of parts) {
+  for (const { money, offLedger, received, given, metered, ...totals } of parts) {
     for (const [kind, amount] of money) addTo(whole.money, kind, amount);
     for (const [name, amount] of offLedger) addTo(whole.offLedger, name, amount);
     for (const [kind, amount] of received) addTo(whole.received, kind, amount);
     for (const [kind, amount] of given) addTo(whole.given, kind, amount);
     for (const [kind, amount] of metered) addTo(whole.metered, kind, amount);
-    whole.differences += differences;
-    whole.missingIntervals += missingIntervals;
+    whole.differences += totals.differences;
+    whole.lateSold += totals.lateSold;
+    whole.missingIntervals += totals.missingIntervals;
   }
   return whole;
 }

@@ -25,6 +25,7 @@ export const deMoney: typeof enMoney = {
     bought: "Kauf von Nachbarn",
     "supplier-fed-in": "Einspeisung ins Netz",
     "call-reward": "Prämie für angeforderte Einspeisung",
+    "late-sold": "Nachträglich abgerechnete Lieferung",
     "supplier-bought": "Netzbezug",
     imbalance: "Bezug ohne Verkäufer",
     correction: "Nachträglich abgerechnet",

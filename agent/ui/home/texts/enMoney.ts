@@ -24,6 +24,7 @@ export const enMoney = {
     bought: "Bought from neighbours",
     "supplier-fed-in": "Sold to the grid",
     "call-reward": "Reward for requested feed-in",
+    "late-sold": "Delivery settled late",
     "supplier-bought": "Bought from the grid",
     imbalance: "Energy that no neighbour sold",
     correction: "Settled late",
