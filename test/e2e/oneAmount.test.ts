@@ -132,6 +132,7 @@ async function compareMonth(tab: Tab, street: Street): Promise<void> {
 
   const total = cents(of(...Object.keys(KINDS)));
   assert.equal(amountsAfter(month, "Total"), [total]);
+  assert.is(centsOfText(/period come to (\S+)/.exec(summary.replace(/\s+/g, " "))?.[1]), total);
   assert.match(
     await street.atHome("dues --month 2026-03"),
     new RegExp(`${HOME.name} +0.00 +${(total / 100).toFixed(2)} `),
@@ -220,6 +221,9 @@ async function followPayment(tab: Tab, street: Street): Promise<void> {
     await tab.sees("Billed up to");
     const text = await tab.evaluate(MAIN_TEXT);
     assert.equal(amountsAfter(text, "Current balance"), [0 - cents(micro)], when);
+    const statement = (await street.atHome("statement --summary")).replace(/\s+/g, " ");
+    if (when === "before the payment")
+      assert.is(centsOfText(/current balance is (\S+)/.exec(statement)?.[1]), 0 - cents(micro), statement);
     const listed = /^ *0003 .*/m.exec(await street.atTreasurer("street households"))?.[0];
     assert.match(listed ?? "", ` ${(Math.abs(cents(micro)) / 100).toFixed(2)}`, when);
   };

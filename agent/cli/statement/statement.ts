@@ -19,7 +19,11 @@ import {
 } from "../../app/statements/view.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { isAgentError } from "../../core/errors.ts";
+import { hasFinalSettlement } from "../../core/ledger/final/finalSettlement.ts";
+import { householdBalance } from "../../core/ledger/reports/archive.ts";
+import { isTransfer, sumOfKinds } from "../../core/ledger/reports/periodMoney.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { isSiteAccount } from "../../core/market/siteAccount.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { TotalsFiles } from "../../history/totals/totalsFiles.ts";
@@ -33,6 +37,7 @@ import { type CsvFlags, separatorOf, withCsv } from "../shared/options/csvOption
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { configuredName, placesOf } from "../shared/options/gatewayOption.ts";
 import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../shared/options/period.ts";
+import type { Billed } from "./settlementText.ts";
 import { summaryCsv, summaryText } from "./summaryText.ts";
 import { statementCsv, statementText } from "./text.ts";
 
@@ -83,17 +88,42 @@ async function print(flags: Flags, dependencies: CliDependencies): Promise<void>
       ...(terms.state && isProvisional(terms.state, read.period, intervalMs) && { isProvisional: true }),
     };
     const view = statementView(read, household, intervalMs);
-    if (read.isPartial)
-      terminal.error(
-        `edso: the statement covers only ${view.from} to ${view.to}, because this gateway has neither the other blocks nor archived lines for ${member}\n`,
-      );
+    if (read.isPartial) terminal.error(partialText(view));
+    const billed = await billedAmounts(read, { source, context }, terms.state, flags, dependencies);
     const pieces =
       partsOf === null
-        ? linesAs(flags, view, time, terminal.columns)
-        : [summaryAs(flags, summaryView(read, household, { by, time, intervalMs }), time)];
+        ? linesAs(flags, view, billed, time, terminal.columns)
+        : [summaryAs(flags, summaryView(read, household, { by, time, intervalMs }), billed, time)];
     for (const piece of pieces) await terminal.write(piece);
     warnOfNoPrices(terms, terminal);
   });
+}
+
+function partialText({ from, to, member }: StreamedStatement): string {
+  return `edso: the statement covers only ${from} to ${to}, because this gateway has neither the other blocks nor archived lines for ${member}\n`;
+}
+
+/** Only the text has the current balance, and only for this gateway's household, because it has no other's bills. */
+async function billedAmounts(
+  { sums, keys }: ReadStatement,
+  ledger: OpenLedger,
+  state: LedgerState | null,
+  flags: Flags,
+  dependencies: CliDependencies,
+): Promise<Billed> {
+  const total = sumOfKinds([...sums.money].filter(([kind]) => !isTransfer(kind)));
+  const isOwnText = flags.member === undefined && !flags.json && !flags.csv;
+  if (!isOwnText || state === null || !hasFinalSettlement(state)) return { total, balance: null };
+
+  const { storedBalance } = await import("../../app/statements/storedBalance.ts");
+  const { dataDirectory } = placesOf(flags, dependencies);
+  const view = await storedBalance(ledger, state, {
+    dataDirectory,
+    name: configuredName(flags, dependencies),
+    keys,
+  });
+  const isOther = view !== null && BigInt(view.balance) !== householdBalance(state, keys);
+  return { total, balance: isOther ? view.balance : null };
 }
 
 /** Adds the flats' energy to the statement of a site's account. Other statements do not load the billing code. */
@@ -116,16 +146,24 @@ async function withEnergy(
   });
 }
 
-function linesAs(flags: Flags, view: StreamedStatement, time: LocalTime, columns?: number): Iterable<string> {
+function linesAs(
+  flags: Flags,
+  view: StreamedStatement,
+  billed: Billed,
+  time: LocalTime,
+  columns?: number,
+): Iterable<string> {
   const separator = separatorOf(flags);
   if (flags.json === true) return statementJson(view);
-  return flags.csv === true ? statementCsv(view, time, separator) : statementText(view, time, columns);
+  return flags.csv === true
+    ? statementCsv(view, time, separator)
+    : statementText(view, billed, time, columns);
 }
 
-function summaryAs(flags: Flags, summary: SummaryView, time: LocalTime): string {
+function summaryAs(flags: Flags, summary: SummaryView, billed: Billed, time: LocalTime): string {
   const separator = separatorOf(flags);
   if (flags.json === true) return `${JSON.stringify(summary)}\n`;
-  return flags.csv === true ? summaryCsv(summary, separator) : summaryText(summary, time);
+  return flags.csv === true ? summaryCsv(summary, separator) : summaryText(summary, billed, time);
 }
 
 function periodOf(flags: Flags, time: LocalTime, genesis: GenesisBody, nowMs: number): WantedPeriod {

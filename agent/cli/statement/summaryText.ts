@@ -11,7 +11,7 @@ import type { LocalTime } from "../../input/localTime.ts";
 import { roundedAmount, signedSumText, sumText } from "../shared/terminal/money.ts";
 import { figureTable, NARROW_COLUMNS, wrapped } from "../shared/terminal/text.ts";
 import { directSum, savingsLines } from "./savingsText.ts";
-import { settlementLines } from "./settlementText.ts";
+import { type Billed, settlementLines } from "./settlementText.ts";
 import { CURRENCY_COLUMNS, ENERGIES, energyLines, neighbourTable } from "./text.ts";
 
 /** The label of each sum, in the order in which they are printed. */
@@ -55,7 +55,7 @@ const CSV_NAMES: Readonly<Record<string, string>> = {
   issued: "coins issued",
 };
 
-export function summaryText(view: SummaryView, time: LocalTime): string {
+export function summaryText(view: SummaryView, billed: Billed, time: LocalTime): string {
   const local = (instant: string) => time.textOf(Date.parse(instant)).replace(/:00$/, "");
   const settledTo = view.parts.at(-1)?.to;
   const settled =
@@ -66,7 +66,7 @@ export function summaryText(view: SummaryView, time: LocalTime): string {
           "",
           ...moneyTable(view),
           "",
-          ...settlementLines(view),
+          ...settlementLines(view, billed),
           ...savingsLines(view, view.currency ?? null),
           ...energyLines(view),
           ...partTable(view),

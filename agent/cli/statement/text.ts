@@ -11,7 +11,7 @@ import type { LocalTime } from "../../input/localTime.ts";
 import { sumText } from "../shared/terminal/money.ts";
 import { figureTable, fits, signedCoins, wrapped } from "../shared/terminal/text.ts";
 import { savingsLines } from "./savingsText.ts";
-import { settlementLines } from "./settlementText.ts";
+import { type Billed, settlementLines } from "./settlementText.ts";
 
 /** The label of each energy total. An indented total is a part of the one above it. */
 export const ENERGIES = [
@@ -43,6 +43,7 @@ const UNCOVERED = "  Not covered: used when no neighbour had any to sell. Nobody
  */
 export function* statementText(
   view: StreamedStatement,
+  billed: Billed,
   time: LocalTime,
   columns?: number,
 ): Generator<string, void> {
@@ -65,7 +66,7 @@ export function* statementText(
     "",
     `  closing balance ${coins(view.closingMicroCoins)}`,
     "",
-    ...settlementLines(view),
+    ...settlementLines(view, billed),
     ...savingsLines(view, view.currency ?? null),
     "Run `edso explain REFERENCE` to trace a line back to the raw Modbus frames.",
   ]);

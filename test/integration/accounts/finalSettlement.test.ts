@@ -1,6 +1,6 @@
 /** Compares the bills and reports of a street in which a reading is late with those of a punctual twin. */
 
-import { readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
@@ -111,6 +111,21 @@ test("bills, dues and statements are those of a punctual street, also after the 
       next.map(({ figures, offLedgerMicroCoins }) => [figures.lines, figures.dueCents, offLedgerMicroCoins]),
       [[[], 0, undefined]],
     );
+  }, LATE));
+
+test("a statement's text gives the total and the balance of the punctual street's bill", () =>
+  withTreasurer(async ({ billed, directory }) => {
+    const home = join(directory, "home");
+    await mkdir(home);
+    const edso = await billed.serve(home, "dep2");
+    const owed = euros(twin.bills[1].figures.dueCents);
+    for (const form of [[], ["--summary"]]) {
+      const { out, error } = await edso(["statement", ...form, "--from", "2026-02-28"]);
+      const text = (out + error).replace(/\s+/g, " ");
+      assert.match(text, `this period come to -${owed} EUR`);
+      assert.match(text, `Your current balance is -${owed} EUR`);
+      assert.not.match(text, `closing balance -${owed}`);
+    }
   }, LATE));
 
 test("a provisional bill stays valid, and the next one says why its amount changed", () =>
