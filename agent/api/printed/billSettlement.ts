@@ -24,6 +24,16 @@ export const finalSettlement = z.object({
     .literal(true)
     .optional()
     .describe("Present if this bill or an earlier one has a difference."),
+  conversions: z
+    .array(
+      z.object({
+        from: z.iso.date(),
+        formerCurrency: z.string(),
+        rate: z.string(),
+      }),
+    )
+    .optional()
+    .describe("The changes of currency, at whose rates differences from before them were converted."),
   isIncomplete: z
     .literal(true)
     .optional()

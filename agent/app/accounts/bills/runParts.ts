@@ -218,18 +218,12 @@ async function newParts(
   account: SiteAccount,
   { from, to }: Period,
 ): Promise<readonly Part[]> {
-  const { genesis, settings, time, currencies } = calendar;
+  const { genesis, settings, time } = calendar;
   const changes: (readonly [IntervalIndex, string])[] = [];
   for (const { from: date, formerCurrency } of from < to ? settings.changes : []) {
     const at = firstOfDate(time, date, genesis.intervalMs);
-    // A currency ends exactly where its prices do, which need not be at midnight.
-    const end = currencies.find(
-      (one) =>
-        formerCurrency &&
-        one.currency !== formerCurrency &&
-        Math.abs(one.from - at) * genesis.intervalMs < DAY_MS,
-    );
-    changes.push([end?.from ?? (await alignedBoundary(calendar, at)), date]);
+    const end = formerCurrency === undefined ? undefined : currencyEnd(calendar, formerCurrency, at);
+    changes.push([end ?? (await alignedBoundary(calendar, at)), date]);
   }
   const starts = [from, ...changes.flatMap(([at]) => (at > from && at < to ? at : []))];
   return (from < to ? starts : []).map((start, index) => {
@@ -244,6 +238,17 @@ async function newParts(
       settings: { ...inCurrency(settingsOn(settings, date), currency), timeZone: zoneOfDay(calendar, start) },
     };
   });
+}
+
+/** A currency ends exactly where its prices do, which need not be at the midnight that the settings name. */
+export function currencyEnd(
+  { currencies, genesis }: Pick<Calendar, "currencies" | "genesis">,
+  former: string,
+  midnight: IntervalIndex,
+): IntervalIndex | undefined {
+  return currencies.find(
+    ({ currency, from }) => currency !== former && Math.abs(from - midnight) * genesis.intervalMs < DAY_MS,
+  )?.from;
 }
 
 /** If the bills follow the time zone of the prices, a day has the zone that the prices had at its noon. */

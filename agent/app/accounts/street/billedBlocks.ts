@@ -20,6 +20,7 @@ import { finalBlock } from "../../ledger/reader/finalBlock.ts";
 import { communityPeriods } from "../../prices/sharingPeriods.ts";
 import { mayHaveLateEnergy } from "../lateExcess.ts";
 import { issuedFinalSinceMs } from "./billedSince.ts";
+import { differenceConverter } from "./convertedDifferences.ts";
 import { openingState, type ReadAccounts } from "./streetAccounts.ts";
 
 /** Reads a street's blocks for its bills. */
@@ -36,12 +37,9 @@ export type BilledBlocks = {
   after(state: Pick<LedgerState, "height">, end: number, start?: number): AsyncGenerator<FinalBlock, void>;
 };
 
-export async function billedBlocks({
-  ledger,
-  genesis,
-  modules,
-  issued,
-}: ReadAccounts): Promise<BilledBlocks> {
+export async function billedBlocks(street: ReadAccounts): Promise<BilledBlocks> {
+  const { ledger, genesis, modules, issued } = street;
+  const inBookedCurrency = await differenceConverter(street);
   const { intervalMs } = genesis;
   const since = (await issuedFinalSinceMs(modules.dataDirectory, issued, intervalMs)) / intervalMs;
   let times: readonly Period[] | undefined;
@@ -60,7 +58,10 @@ export async function billedBlocks({
         const { final, ...block } = await settledSince(ledger, read.block, start);
         if (final !== undefined) times ??= await communityPeriods(ledger);
         yield final
-          ? { ...block, final: { ...final, differences: final.differences.filter(isBilled) } }
+          ? {
+              ...block,
+              final: { ...final, differences: final.differences.filter(isBilled).map(inBookedCurrency) },
+            }
           : block;
         if (block.header.to + 1 >= end) return;
       }

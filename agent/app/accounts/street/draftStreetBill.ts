@@ -2,6 +2,7 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import { conversionsOf } from "../../../config/policy/datedSettings.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { readDisplayNames } from "../../../config/stored/displayNameFiles.ts";
 import type { LateSpan } from "../../../core/ledger/reports/difference.ts";
@@ -54,7 +55,7 @@ export async function streetDrafter(
       isStreet: true,
       ...(firstWith(answers, "unregistered", sums.part) && { isUnregistered: true }),
       ...(savedCents > 0 && { savedCents }),
-      ...settlementFields(street, sums, pending.get(sums.part.to) ?? []),
+      ...withConversions(street, settlementFields(street, sums, pending.get(sums.part.to) ?? [])),
       account,
       letter: { issuer, name, address, notes, footer },
       style: { language, currency, digits, timeZone },
@@ -71,4 +72,16 @@ export async function streetDrafter(
       salt: "",
     };
   };
+}
+
+/** A bill with differences records the exchange rates, because no other gateway has the settings. */
+function withConversions(
+  { settings }: StreetAccounts,
+  fields: ReturnType<typeof settlementFields>,
+): typeof fields {
+  const { finalSettlement } = fields;
+  const conversions = [...conversionsOf(settings)];
+  return finalSettlement?.hasDifferences && conversions.length > 0
+    ? { ...fields, finalSettlement: { ...finalSettlement, conversions } }
+    : fields;
 }

@@ -32,8 +32,13 @@ import {
 import type { Arrival, Remainder } from "./placeLateEnergy.ts";
 import type { Change } from "./tradeAgain.ts";
 
-/** Consecutive intervals `[from, to]` in which the same party pays the supplier, or none has a policy. */
-type Stretch = { readonly from: number; to: number; readonly payer: "homes" | "street" | "nobody" };
+/** Consecutive intervals `[from, to]` in which the same party pays the supplier in one currency, or none has a policy. */
+type Stretch = {
+  readonly from: number;
+  to: number;
+  readonly payer: "homes" | "street" | "nobody";
+  readonly currency: string | undefined;
+};
 
 const NO_ENERGY: PieceEnergy = { generated: wh(0n), consumed: wh(0n) };
 
@@ -118,7 +123,7 @@ export function* priceRemainder(
   if (asTimely !== null) return [{ at: to, correction: asTimely }];
 
   // Each stretch gets its share by time. Otherwise the least favourable price would be that of a time in which the
-  // street moved no money.
+  // street moved no money, or of another currency.
   const stretches = yield* stretchesOf(closed, since, to);
   return stretches.map((stretch) => {
     const share = (total: bigint, first: number) => {
@@ -174,8 +179,9 @@ function* stretchesOf(
     const payer =
       policy === null ? "nobody" : (supplierPayerUnder(context.genesis, state, policy) ?? "street");
     const last = stretches.at(-1);
-    if (last?.payer === payer) last.to = at;
-    else stretches.push({ from: at, to: at, payer });
+    const currency = policy?.tariff?.currency;
+    if (last?.payer === payer && last.currency === currency) last.to = at;
+    else stretches.push({ from: at, to: at, payer, currency });
   }
   return stretches;
 }
