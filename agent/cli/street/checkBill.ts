@@ -9,6 +9,7 @@ import { withRoundingShare } from "../../app/accounts/bills/runRounding.ts";
 import { isOffLedger } from "../../app/accounts/books/reservedTexts.ts";
 import { centsIn } from "../../app/accounts/document/billDocument.ts";
 import { localText } from "../../app/accounts/site/siteAccounts.ts";
+import { withRatesOf } from "../../app/accounts/street/convertedDifferences.ts";
 import { type PartSums, sumParts } from "../../app/accounts/street/periodCharges.ts";
 import { assertSettled } from "../../app/accounts/street/planStreetBills.ts";
 import { householdOf, type StreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
@@ -55,7 +56,7 @@ async function check(session: StreetSession, path: string): Promise<void> {
   const posted = (await paymentsFrom(street, period.from)).filter(
     ({ account }) => account === household.account,
   );
-  const { sums } = await sumParts(street, period, [{ ...period, household, kept: bill }]);
+  const { sums } = await sumParts(withRatesOf(street, bill), period, [{ ...period, household, kept: bill }]);
   assertCheckable(street, bill, sums);
   // Which bills took a cent of the rounding depends on the treasurer's earlier bills, so only its size is checked.
   const share = [-1, 1].find((cents) => -cents === bill.figures.balanceRoundingCents) ?? 0;

@@ -38,7 +38,7 @@ async function billed({ configure, bills }) {
   return bills(`--all --from ${CHANGE} --to 2026-03-04`);
 }
 
-test("the bills in the new currency close as those of a punctual street, and pass their check", async () => {
+test("the bills in the new currency close as those of a punctual street, and need no settings for a check", async () => {
   let twin = [];
   await withTreasurer(async (treasurer) => {
     twin = await billed(treasurer);
@@ -53,6 +53,7 @@ test("the bills in the new currency close as those of a punctual street, and pas
         assert.ok(Math.abs(figures.dueCents - punctual) <= 1, `${figures.dueCents} against ${punctual}`);
       }
 
+      await treasurer.configure(SETTINGS);
       const { standing: _, ...bill } = bills[1];
       await writeFile(join(treasurer.directory, "checked.json"), JSON.stringify(bill));
       assert.match(await treasurer.ok(`street check-bill ${treasurer.directory}/checked.json`), "matches");

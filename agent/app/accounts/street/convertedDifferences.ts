@@ -5,7 +5,8 @@
  * @source docs/reference/bills.md, "A change of currency"
  */
 
-import { conversionsOf, converted } from "../../../config/policy/datedSettings.ts";
+import type { Bill } from "../../../api/printed/bills.ts";
+import { type Conversion, conversionsOf, converted } from "../../../config/policy/datedSettings.ts";
 import type { Difference } from "../../../core/ledger/reports/difference.ts";
 import { firstOfDate } from "../../../input/calendar.ts";
 import { currenciesOf } from "../bills/currencies.ts";
@@ -50,4 +51,18 @@ export async function differenceConverter({
     });
     return { ...difference, ...Object.fromEntries(amounts) };
   };
+}
+
+/** Returns the accounts with the exchange rates that an untrusted bill records, so that any gateway can check it. */
+export function withRatesOf<Accounts extends ReadAccounts>(street: Accounts, bill: Bill): Accounts {
+  // A malformed rate converts nothing, so the check then finds that the bill differs.
+  const recorded = [bill.finalSettlement?.conversions ?? []].flat().filter(isConversion);
+  const changes = recorded.map(({ rate, ...change }) => ({ ...change, exchangeRate: rate }));
+  return { ...street, settings: { ...street.settings, changes } };
+}
+
+function isConversion(value: Conversion | null): boolean {
+  const { from, rate } = value ?? {};
+  const isDay = typeof from === "string" && /^\d{4}-\d\d-\d\d$/.test(from) && !Number.isNaN(Date.parse(from));
+  return isDay && typeof rate === "string" && /^\d{1,12}(\.\d{1,6})?$/.test(rate) && Number(rate) > 0;
 }
