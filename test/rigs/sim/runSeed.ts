@@ -1,6 +1,6 @@
 /** Runs one seed to its end and reports the result. */
 
-import { graceMs, longestRoundMs } from "../../../agent/core/consensus/timing.ts";
+import { graceMs, longestRoundMs, standstillWaitMs } from "../../../agent/core/consensus/timing.ts";
 import type { Counts } from "./counts.ts";
 import type { Gateway } from "./gateway.ts";
 import { startGridWishes } from "./grid/simGrid.ts";
@@ -101,7 +101,9 @@ function outlivesLoss(world: World, recovery: SimRecovery): boolean {
 
 /**
  * Checks that every honest gateway commits within three maximum-length rounds after the faults end, plus one round for
- * each voter that fails as DSO.
+ * each voter that fails as DSO. A DSO that is online but cannot vote also costs its wait after a standstill.
+ *
+ * @source docs/reference/protocol/standstill.md, "Round timers"
  */
 function checkLiveness(world: World): void {
   const { scenario } = world;
@@ -109,15 +111,13 @@ function checkLiveness(world: World): void {
   const present = world.gateways.filter((gateway) => gateway.options.isSound && !world.isGone(gateway));
   const gone = goneIn(scenario);
   const sound = () => present.filter((gateway) => world.isMember(gateway));
-  const failing =
-    gone +
-    world.street.outsiders.length +
-    scenario.liars.length +
-    present.filter((gateway) => gateway.isObserver).length;
+  const observers = present.filter((gateway) => gateway.isObserver).length;
+  const failing = gone + world.street.outsiders.length + scenario.liars.length + observers;
   // A simulated gateway fetches one block in each exchange, and a new member starts at the genesis.
   const behind = Math.max(0, ...present.map((gateway) => wanted - 1 - heightOf(gateway)));
   const catchUpMs = Math.max(fetchingMs(scenario), (behind * scenario.intervalMs) / SYNCS_PER_INTERVAL);
-  const untilMs = world.nowMs + patienceMs(scenario, failing) + catchUpMs;
+  const awaitedMs = observers * standstillWaitMs(scenario.intervalMs);
+  const untilMs = world.nowMs + patienceMs(scenario, failing) + catchUpMs + awaitedMs;
   const isThere = () => sound().every((gateway) => heightOf(gateway) >= wanted);
   if (world.runUntil(untilMs, isThere) || world.checkers.faults.length > 0) return;
   for (const gateway of sound()) {

@@ -51,6 +51,14 @@ seeds("pass when a rollback meets a vote that later rounds have superseded", () 
   assert.equal(runChunk({ mode: "rules", from: seed, to: seed, members: 5, byzantine: null }).failures, []);
 });
 
+seeds("pass when the DSO after a standstill is online but cannot vote", () => {
+  const seed = 388_189_800;
+  assert.equal(
+    runChunk({ mode: "liveness", from: seed, to: seed, members: 4, byzantine: null }).failures,
+    [],
+  );
+});
+
 seeds("give the same result again", () => {
   const spec = specOf({ mode: "safety", members: 4, byzantine: 1 }, 7);
   assert.equal(runSeed(spec), runSeed(spec));
