@@ -144,7 +144,7 @@ export class FinalBlocks {
     })) {
       const before = replay.state;
       const { block, state } = this.#recomputed(before, stored, source);
-      arrivals = rememberBlock(replay.closed, this.#context, before, block);
+      arrivals = rememberBlock(replay.closed, this.#trusting, before, block);
       replay.state = state;
       await source.pace?.();
     }

@@ -71,9 +71,15 @@ export function openClosedIntervals({ nextInterval }: LedgerState, since = 0): C
 export function addClosedIntervals(closed: ClosedIntervals, begun: Terms, { body }: Block): void {
   // These parts differ in every block, so keeping them would take megabytes for each day.
   const state = { ...begun.state, members: NO_MEMBERS, money: NO_MONEY, absences: NO_ABSENCES };
+
+  // The caller may derive a new context for each block, and one for 60 homes takes about 100 kB.
+  const last = closed.intervals.at(-1);
+  const isSame = last?.state.roster === state.roster && last.context.epoch === begun.context.epoch;
+  const context = isSame ? last.context : begun.context;
+
   for (const { compliance } of body.intervals) {
     const curtailed = compliance.length === 0 ? NOT_CURTAILED : new Set(compliance.map(({ kind }) => kind));
-    closed.intervals.push({ context: begun.context, state, curtailed, late: [] });
+    closed.intervals.push({ context, state, curtailed, late: [] });
   }
 
   const change = state.pendingChange?.change;
