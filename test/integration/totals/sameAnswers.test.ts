@@ -21,6 +21,9 @@ const STREETS = [
 /** The clocks of Berlin change on the streets' second day. */
 const ZONES = ["UTC", "Europe/Berlin", "Asia/Kathmandu", "America/St_Johns"];
 
+/** The order of the keys may differ, because a block lists its differences last, and the totals by their time. */
+const assertSame = (one, other, message) => assert.equal(JSON.parse(one), JSON.parse(other), message);
+
 const test = suite("the daily totals and the blocks");
 
 for (const street of STREETS)
@@ -40,7 +43,7 @@ for (const street of STREETS)
       };
       for (const count of [2, 2, 3, 6, 30]) {
         const edges = Array.from({ length: count }, edge).sort((one, other) => one - other);
-        assert.is(await gateway.sums(edges), await gateway.withoutTotals().sums(edges), `${edges}`);
+        assertSame(await gateway.sums(edges), await gateway.withoutTotals().sums(edges), `${edges}`);
         const [from = 0, to = 0] = edges.slice(Math.floor(random() * (count - 1)));
         assert.equal(
           await gateway.dues(from, to),
@@ -55,7 +58,7 @@ for (const street of STREETS)
         for (const [at, zone] of ZONES.entries()) {
           const from = at === 0 ? first : Math.min(edge(), edge());
           const asked = [from, Math.max(edge(), from) + day, zone, random() < 0.5 ? "day" : "month"] as const;
-          assert.is(await one.summary(...asked), await one.withoutTotals().summary(...asked), `${asked}`);
+          assertSame(await one.summary(...asked), await one.withoutTotals().summary(...asked), `${asked}`);
         }
       }
     }));
