@@ -88,6 +88,7 @@ test("a country that cmdline.txt overrides is reported", () =>
     gateway.put(TOML, 'ssid = "Home"\npassword = "none"\ncountry = "AT"');
     await gateway.run();
     assert.match(refusalsOf(gateway), "the country was not set");
+    assert.is(readCardReport(gateway.system.root).refusals[0]?.code, "CARD_NOT_APPLIED");
   }));
 
 test("Imager's key is erased without a second profile, but not before the installation has finished", () =>
