@@ -39,6 +39,9 @@ export const periodSums = z.object({
     .describe(
       "The part of all `coins` that comes from the final settlement, and is not in the ledger's balance.",
     ),
+  lateSold: microCoinsText
+    .optional()
+    .describe("The part of `coins.correction` that the final settlement pays for delivered energy."),
   isProvisional: z
     .literal(true)
     .optional()
@@ -74,6 +77,7 @@ export const balanceView = z.object({
     })
     .nullable()
     .describe("The newest bill. If the gateway has received none, the balance follows the ledger's."),
+  awaitsReadings: z.boolean().describe("True if missing readings can still change the balance."),
   receivesBills: z.boolean().describe("False before protocol version 6, so that the balance is provisional."),
   isComplete,
 });

@@ -19,16 +19,26 @@ export const finalSettlement = z.object({
   openingMicroCoins: z
     .string()
     .optional()
-    .describe("The differences in the opening balance of a first bill."),
+    .describe("The differences of the time before the period that has no bill."),
   hasDifferences: z
     .literal(true)
     .optional()
     .describe("Present if this bill or an earlier one has a difference."),
+  conversions: z
+    .array(
+      z.object({
+        from: z.iso.date(),
+        formerCurrency: z.string(),
+        rate: z.string(),
+      }),
+    )
+    .optional()
+    .describe("The changes of currency, at whose rates differences from before them were converted."),
   isIncomplete: z
     .literal(true)
     .optional()
     .describe(
-      "Present if some late energy keeps the ledger's prices, because the treasurer lacked its blocks.",
+      "Present if some late energy keeps the ledger's prices, because the treasurer lacked its blocks. A later bill settles it once they have arrived.",
     ),
   isProvisional: z
     .literal(true)

@@ -4,6 +4,7 @@
  * Until the report, a new meter whose serial number cannot be read looks like a reset. The reset ends a gap without
  * final registers, so nothing can settle that gap. The report is therefore placed in that gap instead of the current
  * interval. Once it is on the ledger, a catch-up reading settles the gap up to the registers of the new baseline.
+ * If the gateway could not sign the reset, the gap ends at the new meter's registers, and the same applies.
  *
  * @source docs/reference/protocol/late-energy.md, "Swaps that are reported late"
  */
@@ -18,12 +19,15 @@ import { type CatchUpToSign, catchUpOf } from "./pendingCatchUps.ts";
 import type { CountedBoundary } from "./periodicCounters.ts";
 import type { BoundaryTerms } from "./statedBoundary.ts";
 import type { MeterSwap } from "./swap.ts";
+import type { GeneratorBaseline } from "./uncountedEnergy.ts";
 
 /** What a running gateway knows about its counters. */
 export type CounterHistory = {
   readonly counters: readonly (Counter | null)[];
   /** The boundaries at which new baselines started, with every meter's registers there. */
   readonly resets: readonly CountedBoundary[];
+  /** For each meter, the newest baseline that it has started by itself. */
+  readonly baselines?: readonly (GeneratorBaseline | undefined)[] | undefined;
 };
 
 /** A swap as the installer reports it. */
@@ -34,6 +38,8 @@ export type PlacedSwap = {
   readonly swap: ReportedSwap;
   /** The closed interval to which the swap belongs, or null if it belongs to the current one. */
   readonly doneIn: IntervalIndex | null;
+  /** The energy that the two meters have counted in intervals that are already stated without it. */
+  readonly lostWh?: number;
 };
 
 /**
@@ -48,9 +54,15 @@ export function placeSwap(
   coverage: Coverage,
   nextInterval: IntervalIndex,
   known: CounterHistory & WatchTerms,
+  member: RosterMember,
 ): PlacedSwap | null {
   const { meter, oldEnd, newStart } = reported;
-  const gap = gapsBeforeResets(coverage, nextInterval).findLast((one) => wasDoneIn(one, reported, known));
+
+  // Any other gap gets a catch-up reading without the swap, which may be signed already.
+  const beforeResets = gapsBeforeResets(coverage, nextInterval);
+  const needsSwap = (one: Gap) =>
+    one.after === null ? beforeResets.includes(one) : catchUpOf(one, member, known).length === 0;
+  const gap = coverage.gaps.findLast((one) => needsSwap(one) && wasDoneIn(one, reported, known));
   if (gap !== undefined) return { swap: reported, doneIn: gap.to };
 
   // Leave these cases to the ledger. It rejects a wrong number of registers, and it knows a meter that this
@@ -63,7 +75,26 @@ export function placeSwap(
 
   // Otherwise the swap is still to come, and a mistyped final reading must not be settled as energy.
   const mostWh = known.believedWh * BigInt(Math.max(1, known.boundary - counter.at));
-  return risesBeyond(counter.registers, oldEnd, mostWh) ? null : { swap: reported, doneIn: null };
+  const lostWh = continues(counter.registers, oldEnd, wh(mostWh)) ? null : lostAtBaseline(reported, known);
+  if (lostWh === null)
+    return risesBeyond(counter.registers, oldEnd, mostWh) ? null : { swap: reported, doneIn: null };
+
+  // The ledger already counts this generator's new meter, so the swap may change only the serial number.
+  return { swap: { meter, oldEnd: counter.registers, newStart: counter.registers }, doneIn: null, lostWh };
+}
+
+/** Returns what both meters counted around a generator's newest baseline, or null unless the swap explains it. */
+function lostAtBaseline(
+  { meter, oldEnd, newStart }: ReportedSwap,
+  { baselines, believedWh }: CounterHistory & WatchTerms,
+): number | null {
+  const baseline = baselines?.[meter];
+  if (baseline === undefined) return null;
+
+  const mostWh = Number(believedWh) * Math.max(1, baseline.until - baseline.since);
+  const oldMeterWh = Number(oldEnd[0]) - baseline.oldWh;
+  const newMeterWh = baseline.newWh - Number(newStart[0]);
+  return [oldMeterWh, newMeterWh].every((one) => one >= 0 && one <= mostWh) ? oldMeterWh + newMeterWh : null;
 }
 
 /**
@@ -76,10 +107,7 @@ export function gapsBeforeResets({ gaps }: Coverage, nextInterval: IntervalIndex
 }
 
 /** Returns the new baseline that follows a gap. The interval of the reset lies between them. */
-export function resetAfter(
-  gap: Pick<Gap, "to">,
-  resets: readonly CountedBoundary[],
-): CountedBoundary | undefined {
+export function resetAfter(gap: Gap, resets: readonly CountedBoundary[]): CountedBoundary | undefined {
   return resets.find(({ boundary }) => boundary === gap.to + 2);
 }
 
@@ -114,7 +142,7 @@ function wasDoneIn(
   { counters, resets, boundary, believedWh }: CounterHistory & WatchTerms,
 ): boolean {
   // Without the registers of the reset, the current ones must do, although any jump becomes plausible with time.
-  const reset = resetAfter(gap, resets);
+  const reset = gap.after === null ? resetAfter(gap, resets) : { ...gap.after, boundary: gap.to + 1 };
   const shown = (reset === undefined ? counters[meter]?.registers : reset.registers[meter]) ?? [];
   const mostWh = (until: number) => wh(believedWh * BigInt(until - gap.from));
 

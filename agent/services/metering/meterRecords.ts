@@ -13,6 +13,7 @@ import { intervalHours, type Observations } from "../../core/metering/observatio
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import {
   decidesPosition,
+  type GeneratorBaseline,
   joinedLosses,
   lossAfterStandstill,
   type MeterFinding,
@@ -20,7 +21,7 @@ import {
   NO_FLOWS,
   standstillOf,
 } from "../../core/metering/uncountedEnergy.ts";
-import { HOUR_MS, type IntervalIndex } from "../../core/units.ts";
+import { HOUR_MS } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -122,6 +123,11 @@ export class MeterRecords {
     return meters.map(({ point = null }, place) => this.#records.get(keyOf(point, place))?.observed);
   }
 
+  /** Returns the newest baselines of a household's or a metering point's generators. */
+  baselinesOf(meters: readonly MeteredMeter[]): readonly (GeneratorBaseline | undefined)[] {
+    return meters.map(({ point = null }, place) => this.#records.get(keyOf(point, place))?.baseline);
+  }
+
   /** Records what a boundary has shown about a household's or a metering point's meters. */
   async note(
     meters: readonly MeteredMeter[],
@@ -134,11 +140,12 @@ export class MeterRecords {
     for (const [meter, metered] of meters.entries()) {
       const { point = null, role } = metered;
       const finding = findings[meter];
-      const { observed, reset = null, isSwapped = false } = finding ?? {};
+      const { observed, reset = null, isSwapped = false, baseline: started } = finding ?? {};
       if (reset || isSwapped) this.#balances?.startBase({ point, meter });
 
       const before = this.#records.get(keyOf(point, meter));
-      const seen = observed && { point, meter, role, serial: serialOf(meter), observed };
+      const baseline = started ?? (reset || isSwapped ? undefined : before?.baseline);
+      const seen = observed && { point, meter, role, serial: serialOf(meter), observed, baseline };
       const record = seen && finding && this.#judged(before, seen, finding, decidesPosition(role, meters));
       if (record !== undefined) this.#records.set(keyOf(point, meter), record);
       else if (isSwapped) this.#records.delete(keyOf(point, meter));
@@ -154,13 +161,24 @@ export class MeterRecords {
   }
 
   /** Removes the loss of a meter's reset at a boundary, because a reported swap settles its energy. */
-  forgetLoss(meters: readonly MeteredMeter[], meter: number, boundary: IntervalIndex): Promise<void> {
+  forgetLoss(meters: readonly MeteredMeter[], meter: number, boundary: number): Promise<void> {
     const resetAtMs = boundary * this.#modules.context.genesis.intervalMs;
     const point = meters[meter]?.point ?? null;
     this.#losses = this.#losses.filter(
       (loss) => loss.point !== point || loss.meter !== meter || loss.untilMs !== resetAtMs,
     );
     return this.#writeChange();
+  }
+
+  /** Replaces the estimated loss at a generator's newest baseline with the energy that a reported swap shows. */
+  async correctLoss(meters: readonly MeteredMeter[], meter: number, exportWh: number): Promise<void> {
+    const record = this.#records.get(keyOf(meters[meter]?.point ?? null, meter));
+    if (record?.baseline === undefined || !decidesPosition(record.role, meters)) return;
+
+    const { since, until } = record.baseline;
+    void this.forgetLoss(meters, meter, until);
+    this.#addLoss(record, { since, energy: { importWh: 0, exportWh } }, until);
+    await this.#writeChange();
   }
 
   /** The newest gaps that the ledger has dropped, oldest first. */
@@ -217,7 +235,7 @@ export class MeterRecords {
     finding: MeterFinding,
     isBilled: boolean,
   ): MeterRecord {
-    const { observed: after, ...meter } = record;
+    const { observed: after, baseline: _, ...meter } = record;
     const continues =
       before && !finding.isSwapped && !finding.isNewBase && isSameSerial(before.serial, record.serial);
     if (!continues || after.at < before.observed.at)

@@ -4,6 +4,7 @@
  */
 
 import { isAgentError } from "../../core/errors.ts";
+import type { Gap } from "../../core/metering/coverage.ts";
 import { plausibleWh, type Registers } from "../../core/metering/energy.ts";
 import {
   boundaryToleranceMs,
@@ -13,38 +14,26 @@ import {
   laterInterval,
 } from "../../core/metering/interval.ts";
 import { intervalContent } from "../../core/metering/intervalContent.ts";
-import { type CounterHistory, resetAfter } from "../../core/metering/lateSwap.ts";
+import type { CounterHistory } from "../../core/metering/lateSwap.ts";
 import type { WatchTerms } from "../../core/metering/observations.ts";
 import {
   type CountedBoundary,
   countedBoundary,
   openingSample,
 } from "../../core/metering/periodicCounters.ts";
-import type { MissingReason, SignedReading, TimeStatus } from "../../core/metering/reading.ts";
+import type { MissingReason, SignedReading } from "../../core/metering/reading.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import { MAX_SWAPS, type MeterSwap } from "../../core/metering/swap.ts";
 import { type IntervalIndex, intervalIndex, type UnixMs, unixMs, type Wh, wh } from "../../core/units.ts";
 import type { Cancel } from "../../ports/clock.ts";
 import type { MeterSample } from "../../ports/meter.ts";
 import { frameKeeper, type KeepFrames } from "./frameKeeper.ts";
-import type { MeteringModules, MeteringOptions } from "./meteringModules.ts";
+import type { Boundary, MeteringModules, MeteringOptions } from "./meteringModules.ts";
 import { type LastSample, MeterReader } from "./meterReader.ts";
 import { sampledMeter } from "./meterRegisters.ts";
 import { MeterSerials } from "./meterSerials.ts";
-import { OwnCounters, type StatedCounters } from "./ownCounters.ts";
+import { OwnCounters } from "./ownCounters.ts";
 import type { ReadingDraft } from "./ownReadings.ts";
-import type { IsSignable } from "./signableIntervals.ts";
-
-type Boundary = StatedCounters & {
-  readonly boundary: IntervalIndex;
-  readonly time: TimeStatus;
-  readonly monotonicMs: number;
-  /**
-   * The test as of this boundary. If a block closes the interval while it is being measured, it is still
-   * signed, as a late reading.
-   */
-  readonly isSignable: IsSignable;
-};
 
 /** The most intervals that are signed at once after the process was paused: as many as fit into one block. */
 const MAX_GAP_INTERVALS = 96;
@@ -61,7 +50,7 @@ export class MeteringService {
   #start: Boundary | null = null;
   #counted: CountedBoundary | null = null;
   #resets: readonly CountedBoundary[];
-  /** The interval that ends at the first boundary after the clock stepped back, until a reading is measured again. */
+  /** The interval in which the clock has stepped back or may have, until a reading is measured again. */
   #steppedIn: number | null = null;
   #carry: Wh = wh(0n);
   /** The meter swaps in intervals that have not been signed yet. */
@@ -131,7 +120,8 @@ export class MeteringService {
    */
   counterHistory(): CounterHistory & WatchTerms {
     const terms = this.#options.counters.terms(this.#nextBoundary());
-    return { counters: this.#counters.known(this.#swaps), resets: this.#resets, ...terms };
+    const baselines = this.#modules.meterRecords?.baselinesOf(this.#modules.meters);
+    return { counters: this.#counters.known(this.#swaps), resets: this.#resets, baselines, ...terms };
   }
 
   /** Returns true while a reset that this gateway has reported is not yet on the ledger. */
@@ -160,10 +150,15 @@ export class MeteringService {
   }
 
   /** Removes the loss of the reset that a swap explains, if the registers from which it is settled are known. */
-  async forgetLoss({ interval, meter }: Pick<MeterSwap, "interval" | "meter">): Promise<void> {
+  async forgetLoss(meter: number, { from, to }: Gap): Promise<void> {
     const { meters, meterRecords } = this.#modules;
-    const reset = resetAfter({ to: interval }, this.#resets);
+    const reset = this.#resets.findLast(({ boundary }) => from < boundary && boundary <= to + 2);
     if (reset !== undefined) await meterRecords?.forgetLoss(meters, meter, reset.boundary);
+  }
+
+  /** Records the energy that a generator's swap, which was reported late, leaves unsettled. */
+  async correctLoss(meter: number, lostWh: number): Promise<void> {
+    await this.#modules.meterRecords?.correctLoss(this.#modules.meters, meter, lostWh);
   }
 
   /** Records a swap that is not yet in a block, including one from an earlier run. */
@@ -222,17 +217,19 @@ export class MeteringService {
     };
 
     // The counters are judged only under a trusted clock, because an unset one cannot say to which interval a sample
-    // belongs.
+    // belongs. If the clock has stepped back behind a swap, the new meter must not be read before the swap's interval.
+    const isBeforeSwap = this.#swaps.some(({ interval }) => interval > boundary);
     const done = this.#swaps.filter(({ interval }) => interval < boundary);
     const withPower = answers.map((answer, meterIndex) => this.#withPower(answer, meterIndex));
     this.#start =
-      trust === "unsynchronised"
+      trust === "unsynchronised" || isBeforeSwap
         ? null
         : { ...read, ...this.#counters.stated(boundary, withPower, done), time: trust };
     if (this.#start !== null) await this.#record(this.#start);
 
     // This boundary ends the previous interval and begins the next, so the first one after a start has nothing to
-    // sign.
+    // sign. Any interruption may hide a step of the clock.
+    if (before === null) this.#steppedIn = boundary - 1;
     if (this.#start === null) logger.warn("reading.withheld", { interval: boundary, clock: trust });
     else if (before === null) logger.info("metering.began", { interval: boundary, meters: meters.length });
     else await this.#signSince(before, this.#start);
@@ -374,10 +371,8 @@ export class MeteringService {
     this.#deliverAfter(intervalEndMs(interval, intervalMs), signed, onReading);
   }
 
-  /** Withdrawn readings show a step of the clock that an earlier run has seen. */
   #mustJoinGap(interval: IntervalIndex, content: ReadingDraft["content"]): boolean {
-    const hasStepped = this.#steppedIn !== null || (this.#modules.meterRecords?.withdrawals.length ?? 0) > 0;
-    if (!hasStepped || content.kind !== "measured") return false;
+    if (this.#steppedIn === null || content.kind !== "measured") return false;
     return this.#options.counters.mustJoinGap({ interval, content, hasStep: this.#steppedIn === interval });
   }
 

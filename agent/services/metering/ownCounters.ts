@@ -27,7 +27,7 @@ import {
   statedBoundary,
 } from "../../core/metering/statedBoundary.ts";
 import type { MeterSwap } from "../../core/metering/swap.ts";
-import { lossAtReset, type MeterFinding } from "../../core/metering/uncountedEnergy.ts";
+import { generatorBaseline, lossAtReset, type MeterFinding } from "../../core/metering/uncountedEnergy.ts";
 import { expectedRegisters } from "../../core/metering/validate.ts";
 import { type IntervalIndex, intervalIndex, wh } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -131,14 +131,14 @@ export class OwnCounters {
     });
     const resets = newBases.flatMap(({ place, isReset }) => (isReset ? place : []));
 
+    const reset = { known, reported: resets.length > 0 ? this.#reported() : [], read, stated };
     const findings = counters.map((counter, place) => ({
       observed: counter?.observed,
       isSwapped: swaps.some(({ meter }) => meter === place),
       isNewBase: newBases.some((one) => one.place === place),
       limits: { ratedWh: terms.ratedWh, isSolar: this.#facts.solar?.includes(place) === true },
-      reset: resets.includes(place)
-        ? lossAtReset(place, { known, reported: this.#reported(), read, stated }, terms)
-        : null,
+      reset: resets.includes(place) ? lossAtReset(place, reset, terms) : null,
+      baseline: resets.includes(place) ? generatorBaseline(place, reset) : undefined,
     }));
 
     // The counters change last, because the findings compare the old ones with the new.

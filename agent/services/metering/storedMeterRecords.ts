@@ -6,6 +6,7 @@ import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import type { IntervalRun } from "../../core/metering/droppedGaps.ts";
 import type { RegisterHistory } from "../../core/metering/gapAdvance.ts";
 import { HOURS_PER_DAY, type Observations } from "../../core/metering/observations.ts";
+import type { GeneratorBaseline } from "../../core/metering/uncountedEnergy.ts";
 import type { Withdrawal } from "./misdated.ts";
 import {
   ENERGIES,
@@ -24,6 +25,8 @@ import {
 /** A meter and its observations. */
 export type MeterRecord = Pick<CounterMismatch, "point" | "meter" | "role" | "serial"> & {
   readonly observed: Observations;
+  /** A generator's newest baseline, by which a swap that is reported late is recognised. */
+  readonly baseline?: GeneratorBaseline | undefined;
   /** Missing in the records of earlier releases. */
   readonly histories?: readonly RegisterHistory[];
 };
@@ -72,6 +75,7 @@ const isObserved = object(
   },
   "stepWh",
 );
+const isBaseline = object({ since: isWhole, until: isWhole, oldWh: isWhole, newWh: isWhole });
 const isHistory = object(
   { changedAt: isWhole, earlierAt: isWhole, hasGap: isFlag, peakW: listOf(isNumber, HOURS_PER_DAY) },
   "days",
@@ -89,7 +93,12 @@ const amountsOf = (kind: string) =>
   );
 const isStored = object({
   meters: listOf(
-    object({ ...METER, observed: isObserved, histories: optional(listOf(isHistory, MAX_REGISTERS)) }),
+    object({
+      ...METER,
+      observed: isObserved,
+      baseline: optional(isBaseline),
+      histories: optional(listOf(isHistory, MAX_REGISTERS)),
+    }),
   ),
   losses: amountsOf("uncounted"),
   excesses: optional(amountsOf("overcounted")),

@@ -45,9 +45,18 @@ export type Money = {
 
 /** Returns the consumed or exported energy by source, leaving out sources with none. */
 export function sharesOf({ energyWh }: PeriodSums, side: Side): readonly Share[] {
-  return Object.entries<readonly string[]>(SIDES[side])
-    .map(([source, fields]): Share => [source as Source, total(fields.map((field) => energyWh[field] ?? 0))])
-    .filter(([, wh]) => wh > 0);
+  const shares = Object.entries<readonly string[]>(SIDES[side]).map(
+    ([source, fields]): Share => [source as Source, total(fields.map((field) => energyWh[field] ?? 0))],
+  );
+
+  // A late reading moves earlier energy from one source to another. What a source cannot give in this period is taken
+  // back from the others, so that the shares add up to the energy that was measured.
+  let movedWh = total(shares.map(([, wh]) => Math.max(0, -wh)));
+  return shares.flatMap(([source, wh]): Share[] => {
+    const takenWh = source === "own" ? 0 : Math.min(movedWh, Math.max(0, wh));
+    movedWh -= takenWh;
+    return wh > takenWh ? [[source, wh - takenWh]] : [];
+  });
 }
 
 export function energyOf(sums: PeriodSums, side: Side): number {
@@ -58,7 +67,10 @@ export function energyOf(sums: PeriodSums, side: Side): number {
  * Returns a period's money. Each figure is its exact amount, rounded once, so it is the same wherever it appears. As on a
  * bill, a row `rounding` makes a list add up to its rounded total.
  */
-export function moneyOf({ coins, offLedger = {}, posted }: PeriodSums, digits: number): Money {
+export function moneyOf(
+  { coins, offLedger = {}, posted, lateSold = "0" }: PeriodSums,
+  digits: number,
+): Money {
   const exact = (amounts: Readonly<Record<string, string>>) =>
     new Map(Object.entries(amounts).map(([name, micro]) => [name, BigInt(micro)]));
   const round = (micro: bigint | string) => Number(roundedCoins(BigInt(micro), digits));
@@ -72,7 +84,7 @@ export function moneyOf({ coins, offLedger = {}, posted }: PeriodSums, digits: n
   const money = exact(coins);
   if (posted !== undefined) addTo(money, "payment", -BigInt(posted));
 
-  const { street, supplier, earned, paid } = periodMoney(money, exact(offLedger));
+  const { street, supplier, earned, paid } = periodMoney(money, exact(offLedger), BigInt(lateSold));
   const { saved, wouldSave } = offLedger;
   return {
     street: rowsOf(street),
@@ -130,14 +142,19 @@ export function mergeSums(periods: readonly PeriodSums[]): PeriodSums {
     return sums;
   };
   const count = (field: "intervals" | "missing") => total(periods.map((period) => period[field]));
-  const posted = periods.reduce((sum, period) => sum + BigInt(period.posted ?? 0), 0n);
+  const part = (field: "posted" | "differences" | "lateSold") =>
+    periods.some((period) => field in period) && {
+      [field]: `${periods.reduce((sum, period) => sum + BigInt(period[field] ?? 0), 0n)}`,
+    };
   return {
     intervals: count("intervals"),
     missing: count("missing"),
     energyWh,
     coins: amounts("coins"),
     offLedger: amounts("offLedger"),
-    ...(posted !== 0n && { posted: `${posted}` }),
+    ...part("posted"),
+    ...part("differences"),
+    ...part("lateSold"),
     ...(periods.some(({ isProvisional }) => isProvisional) && { isProvisional: true }),
   };
 }

@@ -5,6 +5,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { graceMs } from "../../../agent/core/consensus/timing.ts";
+import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { signTransaction } from "../../support/ledger/chainBuilder.ts";
@@ -123,7 +124,7 @@ class Home {
   }
 
   /** Connects the home, lets some intervals pass without energy, and compares the ledger with what has flowed. */
-  async assertSettled(intervals = 3): Promise<void> {
+  async assertSettled(intervals = 3, lostGeneratedWh = 0): Promise<void> {
     const { street } = this;
     street.hub.heal();
     this.flow = { generatedWh: 0, consumedWh: 0 };
@@ -135,8 +136,9 @@ class Home {
     const { totals } = state.members.get(memberIdOf(enrolmentOf(HOME).body.publicKey))!;
     const generated = Number(totals.generated + totals.corrected.generated);
     const consumed = Number(totals.consumed + totals.corrected.consumed);
-    assert.equal({ generated, consumed }, this.#flowed);
-    assert.equal([faults, this.gateway.faults, state.offences.size], [[], [], 0]);
+    assert.equal({ generated: generated + lostGeneratedWh, consumed }, this.#flowed);
+    const expected = lostGeneratedWh > 0 ? ["METER_ENERGY_LOST"] : [];
+    assert.equal([faults, this.gateway.faults, state.offences.size], [expected, [], 0]);
   }
 }
 
@@ -222,6 +224,46 @@ for (const [title, { aheadMs, wrongFor, isOffline = false, restarts = "never" }]
     await home.assertSettled(6);
   });
 
+clock("during a power cut that outlasts its error loses no feed-in", async () => {
+  const home = await Home.start();
+  home.flow = FEED_IN;
+  home.setClock(4 * INTERVAL_MS);
+  await home.pass(6);
+  home.setClock(0);
+  await home.switchOffFor(6);
+  await home.pass(3);
+  await home.assertSettled(6);
+});
+
+for (const startWh of [0, 1_010_000])
+  clock(`just before a swap to a meter at ${startWh} Wh is reported raises no fault`, async () => {
+    const home = await Home.start();
+    await home.pass(1);
+    home.setClock(4 * INTERVAL_MS);
+    await home.pass(5);
+    home.setClock(0);
+    await home.pass(1);
+    const report = await home.replace("consumption", startWh);
+    await report();
+    await home.pass(5);
+    await home.assertSettled();
+  });
+
+clock("to a time before the ledger withdraws no reading of an outage", async () => {
+  const home = await Home.start();
+  home.disconnect();
+  await home.pass(3);
+  home.setClock(-8 * INTERVAL_MS);
+  await home.pass(2);
+  home.setClock(0);
+  await home.assertSettled(5);
+
+  // Only a measured reading is traded afterwards.
+  const { blocks } = home.street.gateway("dep1").storeDisk;
+  const late = blocks.flatMap(({ block }) => readBlock(block).value.body.late);
+  assert.is(late.filter(({ signed }) => signed.reading.content.consumed === 500n).length, 3);
+});
+
 const swap = suite("a swap that is reported late");
 
 swap("settles the time in which the new meter had the wrong serial number", async () => {
@@ -279,6 +321,25 @@ swap(
   },
 );
 
+for (const startWh of [0, 7_500])
+  swap(`names the energy that a generator's own baseline at ${startWh} Wh has left unsettled`, async () => {
+    const home = await Home.start();
+    await home.pass(1);
+    const { intervalMs } = home.street.context.genesis;
+    const sinceMs = Math.floor(home.street.clock.nowMs() / intervalMs) * intervalMs;
+    const report = await home.replace("generation", startWh);
+    await home.pass(4);
+    if (startWh === 0) assert.equal(await home.meterFaults(), ["METER_ENERGY_LOST"]);
+    await home.switchOffFor(0);
+    await report();
+    await home.pass(1);
+
+    const { counterMismatches } = await home.gateway.agent.status();
+    const losses = counterMismatches.map((loss) => [loss.sinceMs, loss.untilMs, loss.implied.exportWh]);
+    assert.equal(losses, [[sinceMs, sinceMs + 2 * intervalMs, 400]]);
+    await home.assertSettled(3, 400);
+  });
+
 swap("settles two meters that were replaced together", async () => {
   const home = await Home.start();
   const reports = [await home.replace("consumption", 0), await home.replace("generation", 0)];
@@ -286,6 +347,21 @@ swap("settles two meters that were replaced together", async () => {
   for (const report of reports) await report();
   await home.assertSettled();
 });
+
+for (const [title, replacedAt] of Object.entries({ "while the clock is ahead": 2, "after its step back": 7 }))
+  swap(`settles a meter that was replaced ${title}`, async () => {
+    const home = await Home.start();
+    await home.pass(1);
+    home.setClock(4 * INTERVAL_MS);
+    let report = async () => {};
+    for (let interval = 0; interval < 14; interval += 1) {
+      if (interval === 6) home.setClock(0);
+      if (interval === replacedAt) report = await home.replace("consumption", 0);
+      await home.pass(1);
+    }
+    await report();
+    await home.assertSettled();
+  });
 
 order.run();
 clock.run();

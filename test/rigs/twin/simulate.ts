@@ -3,7 +3,7 @@ import { inspect } from "node:util";
 import type { Bill } from "../../../agent/api/printed/bills.ts";
 import { quorum } from "../../../agent/core/consensus/quorum.ts";
 import type { Totals } from "../../../agent/core/ledger/state/memberState.ts";
-import { readWire } from "../../../agent/core/wire/envelope.ts";
+import { readWire, type WireChannel } from "../../../agent/core/wire/envelope.ts";
 import type { Transport } from "../../../agent/ports/transport.ts";
 import { issueBills } from "../../support/accounts/issueBills.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
@@ -176,13 +176,14 @@ class StreetRun {
     }
     if (!isOff && this.#switchedOff.delete(home)) await street.restart(home);
     await street.clock.advance(UNSKIPPED_MS);
-    if (!isOff) await this.#reportSwaps(home);
+    await this.#reportSwaps();
   }
 
-  async #reportSwaps(home: string): Promise<void> {
+  /** After `SWAP_NOT_NOW`, the installer repeats the report, as the manual says. */
+  async #reportSwaps(): Promise<void> {
     for (const [swap, oldEndWh] of this.#unreported) {
-      if (swap.home !== home || this.#active.has(swap)) continue;
-      this.#unreported.delete(swap);
+      const { home } = swap;
+      if (this.#switchedOff.has(home) || this.#active.has(swap)) continue;
       const taken = await this.#trading.street.gateway(home).agent.governance.swapMeter({
         role: swap.role,
         oldSerial: `${home}-${swap.role === "generation" ? 1 : 2}`,
@@ -190,32 +191,36 @@ class StreetRun {
         oldEndWh: [oldEndWh],
         newStartWh: [swap.startWh],
       });
+      if (taken.kind !== "accept" && taken.code === "SWAP_NOT_NOW") continue;
+      this.#unreported.delete(swap);
       if (taken.kind !== "accept") this.#faults.push(`the swap of ${home} was refused with ${taken.code}`);
     }
   }
 
-  /** Leaves the readings that a home holds back out of its gossip and its responses. */
+  /** Leaves the readings that a home holds back out of its messages, and its proposals, which would contain them. */
   #holdingBack(home: string, transport: Transport): Transport {
     const hold = this.#incidents.find((one) => one.kind === "holds-back" && one.home === home);
     if (hold?.kind !== "holds-back") return transport;
 
     const context = () => this.#trading.street.context;
-    const isHeld = (bytes: Uint8Array) => {
+    const isHeld = (channel: WireChannel, bytes: Uint8Array) => {
       const { roster, voters, genesis } = context();
-      const read = readWire("readings", bytes, roster.chainId, () => voters.voters);
-      if (!this.#active.has(hold) || read.kind !== "accept" || read.value.kind !== "reading") return false;
+      const read = readWire(channel, bytes, roster.chainId, () => voters.voters);
+      if (!this.#active.has(hold) || read.kind !== "accept" || read.value.kind === "transaction")
+        return false;
+      if (read.value.kind === "vote") return read.value.message.kind === "proposal";
       const { member, interval } = read.value.signed.reading;
       return (
         roster.byId.get(member)?.name === home && hold.intervals.includes(interval - genesis.firstInterval)
       );
     };
     const quiet = wrappedTransport(transport, {
-      publish: async (channel, bytes) =>
-        channel === "readings" && isHeld(bytes) ? 1 : transport.publish(channel, bytes),
+      publish: async (channel, bytes) => (isHeld(channel, bytes) ? 1 : transport.publish(channel, bytes)),
     });
     return lyingPeer(quiet, context, (answer) => ({
       ...answer,
-      readings: answer.readings.filter((bytes) => !isHeld(bytes)),
+      readings: answer.readings.filter((bytes) => !isHeld("readings", bytes)),
+      votes: answer.votes.filter((bytes) => !isHeld("votes", bytes)),
     }));
   }
 
@@ -242,9 +247,12 @@ class StreetRun {
     let quiet = 0;
     for (let passed = 0; quiet < QUIET_INTERVALS && passed < MOST_INTERVALS_AFTER; passed += 1) {
       await trading.skipTo((Math.floor(trading.nowMs / intervalMs) + 1.75) * intervalMs);
-      quiet = waiting().length === 0 ? quiet + 1 : 0;
+      await this.#reportSwaps();
+      quiet = waiting().length + this.#unreported.size === 0 ? quiet + 1 : 0;
     }
     for (const { name } of waiting()) this.#faults.push(`the outbox of ${name} never became empty`);
+    for (const { home } of this.#unreported.keys())
+      this.#faults.push(`the swap of ${home} was never accepted`);
   }
 
   /** Days count from the midnight before the street's first interval. */

@@ -86,7 +86,7 @@ export async function lateChanges(
     const isCompared = !isExplained() || earlier.toCompare.has(bill.number);
     const lacking = isCompared ? await earlier.lacking(bill, bills) : [];
     lines.unshift(...lacking);
-    // What a street's bills lack comes from their moves and settings, which its ledger's balance does not show.
+    // A street's bills can lack only differences, moves and settings, which its ledger's balance does not show.
     if (!draft.isStreet) rest -= amountOf(lacking.flatMap(({ line }) => (isOwnLine(line) ? [] : line)));
     if (!continues(bill, bills[at - 1])) break;
   }

@@ -5,6 +5,7 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { totalOf } from "../../../base/totalOf.ts";
 import { awaitedReadings } from "../../../core/ledger/final/awaitedReadings.ts";
 import { FINAL_SETTLEMENT_REVISION, type LateSpan } from "../../../core/ledger/reports/difference.ts";
 import { changeOf } from "../../../core/ledger/reports/statementLine.ts";
@@ -14,54 +15,65 @@ import { intervalIndex } from "../../../core/units.ts";
 import { readBlocks } from "../../ledger/reader/blocks.ts";
 import { lateEntriesIn } from "../lateEntries.ts";
 import { mayHaveLateEnergy } from "../lateExcess.ts";
-import { billedBlocks } from "./billedBlocks.ts";
+import { differencesIn, type WantedTime } from "./billedBlocks.ts";
 import { type BillPart, type PartSums, sumParts } from "./periodCharges.ts";
 import { openingState, type ReadAccounts } from "./streetAccounts.ts";
 import { bearsDifference, movesBefore } from "./tenancies.ts";
 
 /**
- * Adds the differences of the time before an account's first bill, which the ledger's opening balance lacks. The bill
- * records them, because their blocks are pruned before its own.
+ * Adds the differences and moves of the unbilled time before each part, which the ledger's opening balance lacks. The
+ * bill records them, because their blocks are pruned before its own.
  *
  * @param billed the parts that have a bill or get one
  */
 export async function addOpeningDifferences(
   street: ReadAccounts,
   sums: readonly PartSums[],
-  billed: readonly { readonly account: string; readonly from: number }[],
+  billed: readonly { readonly account: string; readonly from: number; readonly to: number }[],
 ): Promise<void> {
-  const first = sums.filter(
-    ({ part }) => !billed.some(({ account, from }) => account === part.household.account && from < part.from),
-  );
   const add = (own: PartSums, amount: bigint) => {
     own.openingDifferences += amount;
     own.opening += amount;
     own.closing += amount;
   };
-  for (const own of first) add(own, -BigInt(own.part.kept?.finalSettlement?.openingMicroCoins ?? 0));
 
-  const { ledger } = street;
-  const startOf = ({ since, part }: PartSums) =>
-    Math.max(since, part.household.from, ledger.base.nextInterval);
-  const unread = first.filter((own) => !own.part.kept && startOf(own) < own.part.from);
-  for (const own of first.filter(({ part }) => !part.kept)) add(own, await movedBefore(street, own.part));
-  if (unread.length === 0) return;
-  const state = await openingState(ledger, Math.min(...unread.map(startOf)));
-  if (!mayHaveLateEnergy(state, ledger.head)) return;
+  const held = street.ledger.base.nextInterval;
+  const unread: (WantedTime & { readonly own: PartSums })[] = [];
+  for (const own of sums) {
+    const { household, kept, from: to } = own.part;
+    const earlier = billed.filter(({ account, from }) => account === household.account && from < to);
+    const billedTo = Math.max(0, ...earlier.map((one) => one.to));
+    if (billedTo >= to) continue;
 
-  const blocks = await billedBlocks(street);
-  for await (const { final } of blocks.after(state, Math.max(...unread.map(({ part }) => part.from))))
-    for (const difference of final?.differences ?? []) {
-      const { booked } = difference;
-      for (const own of unread.filter(({ part }) => bearsDifference(part.household, difference)))
-        if (own.since <= booked && booked < own.part.from) add(own, changeOf(difference));
+    // An issued bill's record holds until an earlier bill takes some of that time.
+    const from = Math.max(own.since, household.from, billedTo);
+    if (kept && (earlier.length === 0 || from < held)) {
+      add(own, -BigInt(kept.finalSettlement?.openingMicroCoins ?? 0));
+      continue;
     }
+
+    add(own, await movedBefore(street, own.part, Math.max(billedTo, held)));
+    const keys = new Set([...household.keys, ...(household.tenancy?.otherKeys ?? [])]);
+    if (Math.max(from, held) < to) unread.push({ own, keys, from, to });
+  }
+
+  const differences = await differencesIn(street, unread);
+  for (const { own, from, to } of unread) {
+    const within = differences.filter(
+      (one) => bearsDifference(own.part.household, one) && from <= one.booked && one.booked < to,
+    );
+    add(own, totalOf(within, changeOf));
+  }
 }
 
-/** Returns what dated moves add to the ledger's balance before a part. */
-async function movedBefore(street: ReadAccounts, { household, from: to }: BillPart): Promise<bigint> {
+/** Returns what dated moves add to the ledger's balance between an interval and a part. */
+async function movedBefore(
+  street: ReadAccounts,
+  { household, from: to }: BillPart,
+  from: number,
+): Promise<bigint> {
   const since = Math.min(to, ...(household.tenancy?.moves.map((one) => one.since) ?? []));
-  const period = { from: intervalIndex(Math.max(since, street.ledger.base.nextInterval)), to };
+  const period = { from: intervalIndex(Math.max(since, from)), to };
   return period.from < to
     ? ((await sumParts(street, period, [{ ...period, household }])).sums[0]?.moved ?? 0n)
     : 0n;

@@ -1,4 +1,7 @@
-/** Computes a street's issued bills again. Its ledger's past never changes, so only their tax, their fee and their moves can. */
+/**
+ * Computes a street's issued bills again. Its ledger's past never changes, so only their tax, their fee and their moves
+ * can, and the final settlement of a bill that was issued without the blocks for it.
+ */
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { groupsOf } from "../../../base/groupsOf.ts";
@@ -20,7 +23,7 @@ export type StreetRedrafter = {
   redraft(part: Part): Bill | null;
 };
 
-/** Reads only the blocks of those parts that a dated change divides, or whose moves have changed. */
+/** Reads only the blocks of those parts that a dated change divides, or whose moves or differences can have changed. */
 export async function streetRedrafter(
   street: StreetAccounts,
   parts: readonly Part[],
@@ -29,9 +32,10 @@ export async function streetRedrafter(
   const keyOf = ({ account, from, to }: Part) => `${account} ${from} ${to}`;
   const isMoved = ({ kept, account, to }: Part) =>
     kept !== null && hasOtherMoves(kept, householdOf(street, account), to);
+  const mayHaveChanged = (part: Part) => isMoved(part) || part.kept?.finalSettlement?.isIncomplete;
   const pieces = parts
-    .filter((part) => isHeld(street, part.from))
-    .flatMap((part) => [...(part.pieces ?? []), ...(isMoved(part) ? [part] : [])]);
+    .filter(({ from }) => isHeld(street, from))
+    .flatMap((part) => [...(part.pieces ?? []), ...(mayHaveChanged(part) ? [part] : [])]);
   const charges = new Map<string, ReturnType<typeof streetFigures>>();
   for (const same of groupsOf(pieces, ({ from, to }) => `${from} ${to}`)) {
     const held = same.map((piece) => ({ ...piece, household: householdOf(street, piece.account) }));
@@ -52,8 +56,7 @@ export async function streetRedrafter(
   const redraft = (part: Part) => {
     const { kept } = part;
     if (kept === null || (part.hasInferredTerms && !isMoved(part)) || !isHeld(street, part.from)) return null;
-    const today = { ...kept, ...(isMoved(part) && charges.get(keyOf(part))) };
-    return divided(part, (whole) => taxedAgain(today, whole, bankDetails));
+    return divided(part, (whole) => taxedAgain({ ...kept, ...charges.get(keyOf(part)) }, whole, bankDetails));
   };
   return { divided, redraft };
 }

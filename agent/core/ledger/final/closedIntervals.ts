@@ -42,6 +42,8 @@ export type ClosedInterval = Terms & {
 /** The closed intervals from `first` on, without a hole. */
 export type ClosedIntervals = {
   readonly first: IntervalIndex;
+  /** Late energy that was booked before this interval has kept the ledger's correction, so it never trades. */
+  readonly since: number;
   readonly intervals: ClosedInterval[];
   /** The key that each new key replaced. */
   readonly formerKeys: Map<MemberId, MemberId>;
@@ -61,17 +63,23 @@ const NO_MEMBERS: LedgerState["members"] = new Map();
 const NO_ABSENCES: LedgerState["absences"] = new Map();
 
 /** Starts to remember the intervals that follow a state. */
-export function openClosedIntervals({ nextInterval }: LedgerState): ClosedIntervals {
-  return { first: nextInterval, intervals: [], formerKeys: new Map() };
+export function openClosedIntervals({ nextInterval }: LedgerState, since = 0): ClosedIntervals {
+  return { first: nextInterval, since, intervals: [], formerKeys: new Map() };
 }
 
 /** Adds the intervals of the next block. `begun` is the result of `beginBlock` for it. */
 export function addClosedIntervals(closed: ClosedIntervals, begun: Terms, { body }: Block): void {
   // These parts differ in every block, so keeping them would take megabytes for each day.
   const state = { ...begun.state, members: NO_MEMBERS, money: NO_MONEY, absences: NO_ABSENCES };
+
+  // The caller may derive a new context for each block, and one for 60 homes takes about 100 kB.
+  const last = closed.intervals.at(-1);
+  const isSame = last?.state.roster === state.roster && last.context.epoch === begun.context.epoch;
+  const context = isSame ? last.context : begun.context;
+
   for (const { compliance } of body.intervals) {
     const curtailed = compliance.length === 0 ? NOT_CURTAILED : new Set(compliance.map(({ kind }) => kind));
-    closed.intervals.push({ context: begun.context, state, curtailed, late: [] });
+    closed.intervals.push({ context, state, curtailed, late: [] });
   }
 
   const change = state.pendingChange?.change;
