@@ -23,7 +23,7 @@ export const finalSettlement = z.object({
   hasDifferences: z
     .literal(true)
     .optional()
-    .describe("Present if this bill or an earlier one has a difference."),
+    .describe("Present if this bill or an earlier one has a difference, or if it has a move."),
   conversions: z
     .array(
       z.object({

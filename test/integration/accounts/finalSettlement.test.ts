@@ -256,21 +256,19 @@ test("a period that was billed without the final settlement is not repriced anyw
     { ...LATE, planted: { ...planted, [`dep1 ${hourAt(HOUR)}`]: [0, 0] } },
   ));
 
-test("late energy before the start of the final settlement can be credited on a bill that ends after it", () =>
+test("late energy before the start of the final settlement is a doubt of a bill that ends after it", () =>
   withTreasurer(
     async (treasurer) => {
-      const { sign, use, jumpTo, bills, ok } = treasurer;
+      const { sign, use, jumpTo, ok } = treasurer;
       await sign("tariff set --from 2026-06-22 --supplier-sells 0.62", 2);
       await use("2026-06-23", { dep2: 100 });
       await jumpTo("2026-06-25");
       await issuedEarlier(treasurer, { from: "2026-06-20", to: "2026-06-24" });
-      const period = "2 --from 2026-06-20 --to 2026-06-25";
-      await bills(period);
+      const { doubts } = JSON.parse(await ok("bill 2 --from 2026-06-20 --to 2026-06-25 --draft --json"));
 
       // A third of the outage had the price of 0.62 instead of 0.32, so the mean is about 0.42.
-      const said = (await ok(`bill ${period} --draft`)).replace(/\s+/g, " ");
-      assert.ok(Math.abs(Number(/pays (\S+) more for late energy/.exec(said)?.[1]) - 20) < 1.5, said);
-      await ok("books adjust 2 --bill 2 --late-energy --yes");
+      const { proposedCents } = doubts.find(({ cause }) => cause === "late-price");
+      assert.ok(Math.abs(proposedCents + 2_000) < 150, `${proposedCents}`);
     },
     { from: "2026-06-20", until: "2026-06-20 02:00" },
   ));
@@ -295,9 +293,9 @@ test("a late reading does not trade with one that arrived in a period that relea
   assert.equal(owed[1], owed[0]);
 });
 
-/** Returns the transaction that gives the street another answer about sharing from 3 March on. */
-function answered(sharing) {
-  const earliest = intervalIndex(hourAt(day(3)));
+/** Returns the transaction that gives the street another answer about sharing from a time on. */
+function answered(sharing, from = day(3)) {
+  const earliest = intervalIndex(hourAt(from));
   const policy = euroPolicy({ sharing }, { microgridId: "test-street", intervalMs: 3_600_000, earliest });
   const signed = signPolicy({ ...policy, version: 2 }, "grid-admin");
   return { [`${day(1)} 12:00`]: { kind: "policy", signed } };
@@ -319,14 +317,37 @@ test("energy that flowed in a community is on no bill, although it arrives after
   assert.equal(charges[1], charges[0]);
 });
 
-test("the last bills before a community wait for what arrived after its start", () =>
-  withTreasurer(
-    async ({ ok }) => {
-      // The 2 kWh that dep2 bought cost 0.21 each, plus a fee of 0.005.
-      const text = (await ok(`bill --all ${days(1, 3)} --draft`)).replace(/\s+/g, " ");
-      assert.match(text, /0002 dep2 .* after-community 2\.000 charge 0\.43/);
-    },
-    { ...LATE, transactions: answered("registered") },
-  ));
+test("the last bills reach to a community's first hour, and get what arrives after it", async () => {
+  const start = `${day(3)} 02:00`;
+  const plan = {
+    from: day(1),
+    until: day(4),
+    planted: { [`dep2 ${hourAt(HOUR)}`]: [0, 10_000], [`dep3 ${hourAt(HOUR)}`]: [11_000, 0] },
+    transactions: answered("registered", start),
+  };
+  const runs = [];
+  for (const outages of [[], [{ name: "dep2", from: HOUR, to: `${day(3)} 05:00` }]])
+    await withTreasurer(
+      async (treasurer) => {
+        if (outages.length > 0) await treasurer.ok(`books decide --all ${days(1, 3)} --accept --yes`);
+        runs.push(await treasurer.bills(`2 3 ${days(1, 3)}`));
+        const accounting = await accountingOf(treasurer);
+        assert.is(
+          (await accounting.issuedBills(accounting.periodOf({ from: day(1), to: day(3) }))).length,
+          2,
+        );
+      },
+      { ...plan, outages },
+    );
+
+  const [punctual, late] = runs;
+  for (const [at, { figures }] of late.entries()) {
+    assert.is(figures.toMs, hourAt(start) * 3_600_000);
+    // Each decision is in whole cents.
+    const { dueCents } = punctual[at].figures;
+    assert.ok(Math.abs(figures.dueCents - dueCents) <= 1, `${figures.dueCents} against ${dueCents}`);
+  }
+  assert.ok(late[1].figures.lines.at(-1).isSale, "the seller's amount has the tax of a sale");
+});
 
 test.run();

@@ -6,8 +6,9 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
 import { VIENNA } from "../../support/accounts/billedStreet.ts";
-import { euros, SETTINGS, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
+import { dated, euros, SETTINGS, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
 
 const test = suite("a dated move in a street");
 const PLAN = { from: "2026-01-19", move: "2026-01-23 12:00", until: "2026-01-28 02:00" };
@@ -117,6 +118,56 @@ test("a first bill after the move opens with the moved amount, and impossible mo
     const [bill] = await bills(`7 ${days(26, 28)}`);
     assert.is(Number(bill.figures.dueMicroCoins), after);
     assert.match(await refusal("dep6 --on 2026-01-22"), "cannot be computed on this gateway");
+  }, PLAN));
+
+test("with outages and a period that is left out, bills, balances and dues are those of a punctual street", async () => {
+  const asleep = { name: "dep4", from: "2026-01-24 20:00", to: "2026-01-25 02:00", isOff: true };
+  const late = [
+    { name: "dep6", from: "2026-01-20 10:00", to: "2026-01-22 14:00" },
+    { name: "dep3", from: "2026-01-21 09:00", to: "2026-01-24 15:00" },
+  ];
+  let expected = [];
+  await withTreasurer(
+    async (treasurer) => {
+      const [before, after] = await expectedFor(treasurer, 21);
+      expected = [before - 2e6, after - 7e6];
+    },
+    { ...PLAN, outages: [asleep] },
+  );
+
+  await withTreasurer(
+    async ({ ok, bills, pay }) => {
+      await ok("street move dep6 --on 2026-01-21 --yes");
+      const issued = [...(await bills(`--all ${days(19, 22)}`)), ...(await bills(`--all ${days(26, 28)}`))];
+      const newest = ["0006", "0007"].map((account) => issued.findLast((bill) => bill.account === account));
+      assert.equal(
+        newest.map(({ figures }) => Number(figures.dueMicroCoins)),
+        expected,
+      );
+
+      // Any payment posts the moved amounts. The last two hours have no bill yet.
+      const shown = async () => {
+        const list = await ok("street households");
+        return ["0006", "0007"].map((account) => new RegExp(`^ *${account} .*`, "m").exec(list)[0]);
+      };
+      const listed = await shown();
+      assert.match(listed[0], ` ${euros(newest[0].figures.dueCents)}`);
+      await pay(dated("2026-01-28", entryOf("1.00", transactionOf(issued[1].terms.reference))));
+      assert.equal(await shown(), listed);
+      const { accounts } = JSON.parse(await ok("dues --month 2026-01 --json"));
+      const closings = accounts.flatMap(({ name, closing }) => (name === "dep6" ? -Number(closing) : []));
+      assert.ok(closings.includes(expected[0]), `${closings} against ${expected}`);
+    },
+    { ...PLAN, outages: [asleep, ...late] },
+  );
+});
+
+test("a period that is left out gets a bill although all of its charges have moved", () =>
+  withTreasurer(async ({ ok, bills }) => {
+    await ok("street move dep6 --on 2026-01-21 --yes");
+    const [{ figures }] = await bills(`6 ${days(19, 22)}`);
+    await bills(`6 ${days(26, 28)}`);
+    assert.match(/^ *0006 .*/m.exec(await ok("street households"))[0], ` ${euros(figures.dueCents)}`);
   }, PLAN));
 
 test.run();

@@ -15,7 +15,7 @@ import { waitingHandoverFile } from "../../../agent/config/stored/waitingHandove
 import { toHex } from "../../../agent/core/bytes.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
-import { type BilledStreet, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
+import { type BilledStreet, hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { type Desk, MANDATE, withTreasurers } from "../../support/accounts/treasurers.ts";
 import { agentClient } from "../../support/commands/agentClient.ts";
 import { stopped } from "../../support/commands/cliStreet.ts";
@@ -27,6 +27,9 @@ import { headStateOf } from "../../support/streets/agedStreet.ts";
 const test = suite("the treasurer's gateway");
 const TAKE_OVER = "street treasurer take-over";
 const [FIRST_BILLS, SECOND_BILLS] = [1, 7].map((first) => Array.from({ length: 6 }, (_, at) => first + at));
+
+const meterDefinitions = () => [{ id: "eastron-sdm120" } as never];
+const BACKUP = { ...REAL_DISK, meterDefinitions, answers: "copper lantern meadow river" };
 
 const stateOf = ({ street }: BilledStreet) => headStateOf(street.gateway("dep1").storeDisk);
 const balanceOf = (street: BilledStreet, name: string) =>
@@ -126,19 +129,46 @@ test("a small backup restores the bills and SEPA files, so that neither is repea
     await REAL_DISK.createKeys(join(desk.data, "keys"));
     const file = desk.newPath();
     const restored = desk.newPath();
-    const meterDefinitions = () => [{ id: "eastron-sdm120" } as never];
-    const real = { ...REAL_DISK, meterDefinitions, answers: "copper lantern meadow river" };
     assert.match(
-      (await desk.ok(`backup --out ${file}`, real)).out,
+      (await desk.ok(`backup --out ${file}`, BACKUP)).out,
       /accounts\/bills\/[\s\S]+accounts\/sepa\//,
     );
-    assert.match((await edso(["restore", file, "--data", restored], real)).out, "as old as the backup");
+    assert.match((await edso(["restore", file, "--data", restored], BACKUP)).out, "as old as the backup");
     assert.is(await readFile(join(restored, "restored"), "utf8"), "1");
     const run = await street.serve(restored);
     const json = async (line: string) => (await run(line.split(" "))).json();
     assert.is((await json(desk.debitsLine())).batch, null);
     assert.is(((await json(desk.billLine(31))) as BillsView).bills[0]?.bill.number, 7);
   }));
+
+test("a backup and a handover keep a decision about a doubt and the day of a move", () =>
+  withTreasurers(
+    { move: "2026-03-30 12:00", planted: { [`dep2 ${hourAt("2026-03-30 02:00")}`]: [0, 46_000] } },
+    async (deskOf, street) => {
+      const first = await deskOf("dep1");
+      const second = await deskOf("dep3");
+      const period = "--from 2026-03-30 --to 2026-04-01";
+      await first.ok("street move dep6 --on 2026-03-31 --yes");
+      await first.ok(`books decide --all ${period} --credit 14.40 --yes`);
+      await street.nextBlock();
+      const assertKept = async (run: Desk["edso"]) => {
+        const { bills } = (await run(`bill 2 7 ${period} --draft --json`.split(" "))).json() as BillsView;
+        const kept = bills.map(({ bill }) => bill.doubts?.[0]?.cents ?? bill.moves?.[0]?.former);
+        assert.equal(kept, [-1_440, "0006"]);
+      };
+
+      await REAL_DISK.createKeys(join(first.data, "keys"));
+      const file = first.newPath();
+      const restored = first.newPath();
+      await first.ok(`backup --out ${file}`, BACKUP);
+      await edso(["restore", file, "--data", restored], BACKUP);
+      await assertKept(await street.serve(restored));
+
+      await second.ok(`${TAKE_OVER} as grid-admin`);
+      await street.nextBlock();
+      await assertKept(second.edso);
+    },
+  ));
 
 test("the GridAdmin's successor opens the copy once it is named", () =>
   withTreasurers({}, async (deskOf, street) => {

@@ -55,7 +55,7 @@ export function billStreet(earlier: string): Promise<void> {
     const homes = [seller];
     for (const number of [2, 3, 4]) homes.push(await street.enrol(`oak-${number}`, 100 * number + 1));
     const gateways = homes.map(({ name }) => name);
-    await commands.found(gateways);
+    await commands.found(gateways, { currency: "EUR", supplierPaidBy: "street" });
     await Promise.all(gateways.map((name) => commands.start(name)));
     const used = await updateWhileUsing({
       commands,

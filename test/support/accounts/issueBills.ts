@@ -10,7 +10,7 @@ import { agentClient } from "../commands/agentClient.ts";
 import { eventLog } from "../fakes/eventLog.ts";
 import type { MemoryStreet } from "../streets/memoryStreet.ts";
 
-/** Bills every home through the real API of the treasurer's gateway, and returns the new bills. */
+/** Bills every home through the real API of the treasurer's gateway, and returns the new bills. None may wait. */
 export async function issueBills(
   street: MemoryStreet,
   treasurer: string,
@@ -34,6 +34,8 @@ export async function issueBills(
       await readStreetAccounts({ ...place, agent, ledger: agentSource(agent) }),
     );
     const plan = await accounting.planBills({ period: accounting.periodOf(days), corrects: false });
+    const { doubts } = plan.preview;
+    if (doubts.length > 0) throw new Error(`bills wait: ${JSON.stringify(doubts)}`);
     await plan.commit(() => Promise.reject(new Error("a street's bills need no signature")));
     return plan.bills.filter(({ standing }) => standing === "new").map(({ bill }) => bill);
   } finally {

@@ -102,8 +102,8 @@ export class CommandStreet {
     );
   }
 
-  /** Signs a tariff policy and the genesis of these homes, with the keys in `~/admin`. */
-  async found(names: readonly string[]): Promise<void> {
+  /** Signs a tariff policy and the genesis of these homes, with the keys in `~/admin`. `more` adds to the policy. */
+  async found(names: readonly string[], more: object = {}): Promise<void> {
     const day = (ahead: number) => new Date(Date.now() + ahead * 86_400_000).toISOString().slice(0, 10);
     const tariff = [{ from: "00:00", trade: 0.18, supplierSells: 0.3, supplierBuys: 0.08 }];
     const span = { intervalSeconds: this.intervalS, timeZone: "UTC", from: day(-1), to: day(20) };
@@ -117,6 +117,7 @@ export class CommandStreet {
       creditLimit: 100,
       fee: 0.003,
       carbonRate: 0,
+      ...more,
     };
     await writeFile(this.path("policy.yaml"), JSON.stringify(policy));
     await this.run("admin regulator-key --keys ~/admin");

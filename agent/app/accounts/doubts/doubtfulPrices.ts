@@ -121,11 +121,11 @@ async function findInLines(
 
           const { interval: from, booked } = line;
           const finding = { ...figures, from, to: from + 1, wh, isSale: isSale(line) };
-          addFinding(search.findings, partAt(search, owner, booked), finding);
+          addFinding(search.findings, partAt(search, owner, from, booked), finding);
         }
 }
 
-function isSale({ kind, received, given, cause }: Line): boolean {
+export function isSale({ kind, received, given, cause }: Line): boolean {
   if (kind !== "correction") return kind === "sold" || kind === "supplier-fed-in";
   return given > received !== (cause === "reversal");
 }

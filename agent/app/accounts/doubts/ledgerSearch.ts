@@ -1,6 +1,7 @@
 /** What the search for doubts in the ledger of a street or a site works with. */
 
 import type { DoubtCause } from "../../../api/printed/doubts.ts";
+import { conversionsOf, converted } from "../../../config/policy/datedSettings.ts";
 import type { FinalBlock } from "../../../core/ledger/reports/difference.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { sortedByStart, stepAt } from "../../../core/market/policy.ts";
@@ -10,6 +11,7 @@ import { HOUSE } from "../../../core/market/siteAccount.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import type { Policy, PriceStep } from "../../../core/membership/policy.ts";
 import { DAY_MS, intervalIndex, pricePerKwh } from "../../../core/units.ts";
+import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { heightReaching, readBlocks } from "../../ledger/reader/blocks.ts";
 import { finalBlock } from "../../ledger/reader/finalBlock.ts";
 import { policiesHeld } from "../../ledger/reader/policies.ts";
@@ -42,7 +44,7 @@ export type SearchedRun = { readonly parts: readonly Part[]; readonly bills: rea
 
 export type SearchedSource = Pick<
   BillSource<Drafts>,
-  "issued" | "since" | "genesis" | "adjustments" | "time" | "excludedBefore"
+  "issued" | "since" | "genesis" | "adjustments" | "time" | "currencies" | "excludedBefore"
 >;
 
 export type Prices = PriceStep & { readonly policy: Policy };
@@ -74,13 +76,21 @@ export async function ledgerSearch(
   });
 
   const held = overlapsOf(merged(scopes), [{ from: ledger.base.nextInterval, to: ledger.head.nextInterval }]);
-  const policies = await policiesHeld(ledger, (_, next) => (held[0]?.from ?? 0) < next.from);
+
+  // A gap or a report can concern a time long before the bills, whose prices its proposal needs.
+  const policies = await policiesHeld(ledger, () => true);
   return { ledger, source, owners, scopes, held, policies, findings: new Map() };
 }
 
-/** Returns the part whose bill includes what the ledger booked for an owner in an interval. */
-export function partAt(search: LedgerSearch, owner: Owner | undefined, interval: number): Part | undefined {
-  return partOf(search, owner?.staysIn({ from: interval, to: interval + 1 })[0]?.account, interval);
+/** Returns the part whose bill includes an owner's energy of an interval, which the ledger may have booked later. */
+export function partAt(
+  search: LedgerSearch,
+  owner: Owner | undefined,
+  interval: number,
+  booked: number,
+): Part | undefined {
+  const [stay] = [interval, booked].flatMap((from) => owner?.staysIn({ from, to: from + 1 }) ?? []);
+  return partOf(search, stay?.account, booked);
 }
 
 export function partOf(
@@ -166,21 +176,39 @@ export function pricesIn(search: LedgerSearch, interval: number): Prices | null 
   return null;
 }
 
-/** Returns what energy costs at the supplier's mean price in a span, or null without prices. A sale is negative. */
+/**
+ * Returns what energy costs at the supplier's mean price in a span, or null without prices. A sale is negative.
+ *
+ * @param part the bill whose currency the result has, if that may differ from the span's
+ */
 export function supplierCharge(
   search: LedgerSearch,
   { from, to }: Span,
   wh: bigint,
   isSale: boolean,
+  part?: Part,
 ): bigint | null {
   const count = Math.min(to - from, PRICE_SAMPLES);
   let sum = 0n;
   for (let sample = 0; sample < count; sample += 1) {
-    const prices = pricesIn(search, from + Math.floor((sample * (to - from)) / count));
+    const at = from + Math.floor((sample * (to - from)) / count);
+    const prices = pricesIn(search, at);
     if (prices === null) return null;
-    sum += isSale ? prices.supplierBuys : prices.supplierSells;
+    const price = isSale ? prices.supplierBuys : prices.supplierSells;
+    sum += part ? inCurrencyOf(search, part, price, at) : price;
   }
   return chargeFor(wh, sum / BigInt(count), isSale);
+}
+
+/** Converts an amount from the currency of an interval's prices to that of a later bill. */
+export function inCurrencyOf({ source }: LedgerSearch, part: Part, amount: bigint, interval: number): bigint {
+  const { settings } = part;
+  const then = source.currencies.findLast(({ from }) => from <= interval)?.currency;
+  const day = dateAt(source.time, part.to * source.genesis.intervalMs - DAY_MS / 2);
+  const change = conversionsOf(settings).findLast((one) => one.formerCurrency === then && one.from <= day);
+  return change && then !== settings.currency
+    ? converted(settings, amount, laterDate(change.from, -1), day)
+    : amount;
 }
 
 /** Returns what an account owes for energy at a price. */

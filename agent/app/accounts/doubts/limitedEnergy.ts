@@ -14,7 +14,7 @@ const PLAUSIBLE_W = 100_000;
 
 export function findLimitedEnergy(search: LedgerSearch, limited: LimitedEnergy): void {
   const { member, from, to, booked, overRating, excludedGenerated, excludedConsumed } = limited;
-  const part = partAt(search, ownerOf(search, member), booked);
+  const part = partAt(search, ownerOf(search, member), to - 1, booked);
   const span = { from, to };
   const add = addFinding.bind(null, search.findings, part);
 
@@ -22,7 +22,7 @@ export function findLimitedEnergy(search: LedgerSearch, limited: LimitedEnergy):
   if (excludedConsumed !== 0n || excludedGenerated > plausibleWh)
     add({ ...span, ...UNKNOWN_SIZE, cause: "implausible", wh: excludedGenerated + excludedConsumed });
   else if (excludedGenerated !== 0n) {
-    const stake = supplierCharge(search, span, excludedGenerated, true);
+    const stake = supplierCharge(search, span, excludedGenerated, true, part);
     add({
       ...span,
       cause: "export-above-rating",
@@ -34,6 +34,6 @@ export function findLimitedEnergy(search: LedgerSearch, limited: LimitedEnergy):
   }
 
   if (overRating === 0n) return;
-  const stake = supplierCharge(search, span, -overRating, false);
+  const stake = supplierCharge(search, span, -overRating, false, part);
   add({ ...span, cause: "above-rating", wh: overRating, stake, proposed: stake });
 }

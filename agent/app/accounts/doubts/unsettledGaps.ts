@@ -73,7 +73,7 @@ export async function findUnsettledGaps(
     for (const { part, ...time } of await unstatedTimes(search, settled.owner, "unsettled-gap", gap)) {
       const wh = total === null ? null : (total * BigInt(time.to - time.from)) / BigInt(gap.to - gap.from);
       const isSale = wh !== null && wh < 0n;
-      const stake = wh === null ? null : supplierCharge(search, time, isSale ? -wh : wh, isSale);
+      const stake = wh === null ? null : supplierCharge(search, time, isSale ? -wh : wh, isSale, part);
       addFinding(search.findings, part, {
         ...time,
         cause: "unsettled-gap",

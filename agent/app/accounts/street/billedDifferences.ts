@@ -7,7 +7,11 @@
 import type { Bill } from "../../../api/printed/bills.ts";
 import { totalOf } from "../../../base/totalOf.ts";
 import { awaitedReadings } from "../../../core/ledger/final/awaitedReadings.ts";
-import { FINAL_SETTLEMENT_REVISION, type LateSpan } from "../../../core/ledger/reports/difference.ts";
+import {
+  type Difference,
+  FINAL_SETTLEMENT_REVISION,
+  type LateSpan,
+} from "../../../core/ledger/reports/difference.ts";
 import { changeOf } from "../../../core/ledger/reports/statementLine.ts";
 import { oldestOpen } from "../../../core/metering/coverage.ts";
 import { laterInterval } from "../../../core/metering/interval.ts";
@@ -16,7 +20,7 @@ import { readBlocks } from "../../ledger/reader/blocks.ts";
 import { lateEntriesIn } from "../lateEntries.ts";
 import { mayHaveLateEnergy } from "../lateExcess.ts";
 import { differencesIn, type WantedTime } from "./billedBlocks.ts";
-import { type BillPart, type PartSums, sumParts } from "./periodCharges.ts";
+import { type PartSums, sumParts } from "./periodCharges.ts";
 import { openingState, type ReadAccounts } from "./streetAccounts.ts";
 import { bearsDifference, movesBefore } from "./tenancies.ts";
 
@@ -38,7 +42,7 @@ export async function addOpeningDifferences(
   };
 
   const held = street.ledger.base.nextInterval;
-  const unread: (WantedTime & { readonly own: PartSums })[] = [];
+  const unread: (WantedTime & { readonly own: PartSums; readonly billedTo: number })[] = [];
   for (const own of sums) {
     const { household, kept, from: to } = own.part;
     const earlier = billed.filter(({ account, from }) => account === household.account && from < to);
@@ -52,29 +56,42 @@ export async function addOpeningDifferences(
       continue;
     }
 
-    add(own, await movedBefore(street, own.part, Math.max(billedTo, held)));
     const keys = new Set([...household.keys, ...(household.tenancy?.otherKeys ?? [])]);
-    if (Math.max(from, held) < to) unread.push({ own, keys, from, to });
+    unread.push({ own, keys, from, to, billedTo });
   }
 
-  const differences = await differencesIn(street, unread);
-  for (const { own, from, to } of unread) {
-    const within = differences.filter(
-      (one) => bearsDifference(own.part.household, one) && from <= one.booked && one.booked < to,
+  const readable = unread.filter(({ from, to }) => Math.max(from, held) < to);
+  const differences = await differencesIn(street, readable);
+  for (const { own, keys, from, to, billedTo } of unread) {
+    const ofHome = differences.filter(
+      ({ member, booked }) => keys.has(member) && from <= booked && booked < to,
     );
-    add(own, totalOf(within, changeOf));
+    const borne = ofHome.filter((one) => bearsDifference(own.part.household, one));
+    add(own, totalOf(borne, changeOf) + (await movedBefore(street, own, Math.max(billedTo, held), ofHome)));
   }
 }
 
-/** Returns what dated moves add to the ledger's balance between an interval and a part. */
+/**
+ * Returns what dated moves add to the ledger's balance between an interval and a part.
+ *
+ * @param differences those of the home in that time
+ */
 async function movedBefore(
   street: ReadAccounts,
-  { household, from: to }: BillPart,
+  { part: { household, from: to }, since }: PartSums,
   from: number,
+  differences: readonly Difference[],
 ): Promise<bigint> {
-  const since = Math.min(to, ...(household.tenancy?.moves.map((one) => one.since) ?? []));
-  const period = { from: intervalIndex(Math.max(since, from)), to };
-  return period.from < to
+  const { moves = [] } = household.tenancy ?? {};
+  const until = Math.max(0, ...moves.map((one) => one.until));
+
+  // A former household's last bill can be a year old. Only late energy moves after `until`, and it has differences.
+  const late = differences.findLast(({ interval }) => interval < until);
+  const period = {
+    from: intervalIndex(Math.max(from, Math.min(to, ...moves.map((one) => one.since)))),
+    to: intervalIndex(Math.min(to, Math.max(until, since, late ? late.booked + 1 : 0))),
+  };
+  return period.from < period.to
     ? ((await sumParts(street, period, [{ ...period, household }])).sums[0]?.moved ?? 0n)
     : 0n;
 }
@@ -140,7 +157,8 @@ export function settlementFields(
       ...(neighbours !== 0n && { neighbourMicroCoins: `${-neighbours}` }),
       ...(estimatedWh !== 0n && { estimatedWh: Number(estimatedWh) }),
       ...(openingDifferences !== 0n && { openingMicroCoins: `${-openingDifferences}` }),
-      ...((causes.size > 0 || openingDifferences !== 0n) && { hasDifferences: true }),
+      // After a move, the posting also takes back the differences that another household bears.
+      ...((causes.size > 0 || openingDifferences !== 0n || moves.length > 0) && { hasDifferences: true }),
       ...(sums.unchecked.length > 0 && { isIncomplete: true }),
       ...(isProvisional && { isProvisional: true }),
     },

@@ -5,6 +5,8 @@
  */
 
 import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { isCommunity } from "../../../core/membership/sharing.ts";
+import { dateAt, firstOfDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import type { SharingPeriod } from "../../prices/sharingPeriods.ts";
 import { BillingError } from "../billingError.ts";
@@ -18,6 +20,17 @@ export function firstWith(
   { from, to }: Period,
 ): SharingPeriod | undefined {
   return answers.find((one) => one.sharing === sharing && one.from < to && from < one.to);
+}
+
+/** Extends a period to a community that begins on the next day, because the hours before it belong to no whole day. */
+export function upToCommunity(
+  { time, genesis: { intervalMs } }: StreetAccounts,
+  answers: readonly SharingPeriod[],
+  period: Period,
+): Period {
+  const start = answers.find(({ sharing, to }) => isCommunity(sharing) && to > period.to)?.from ?? period.to;
+  const midnight = firstOfDate(time, dateAt(time, start * intervalMs), intervalMs);
+  return midnight === period.to ? { ...period, to: start } : period;
 }
 
 /**

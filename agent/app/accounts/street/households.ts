@@ -54,8 +54,8 @@ type Tenancy = {
   readonly to: number;
   /** The keys of the home's other households. */
   readonly otherKeys: ReadonlySet<MemberId>;
-  /** All dated moves of the home, each with the first interval that it changes. */
-  readonly moves: readonly { readonly move: StreetMove; readonly since: number }[];
+  /** All dated moves of the home, each with the intervals `[since, until)` whose payer it can change. */
+  readonly moves: readonly { readonly move: StreetMove; readonly since: number; readonly until: number }[];
   /** The household as the ledger has it. */
   readonly undated: Household;
 };

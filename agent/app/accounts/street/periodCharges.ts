@@ -84,12 +84,14 @@ const CHARGE_OF_LINE: Partial<Record<LineKind, Charge["kind"]>> = {
  * Adds up the parts, which must lie within the period. It also returns the ledger's movements of all accounts, which
  * come from the blocks' postings and not from statement lines, and the differences of the street's own accounts.
  *
+ * @param observe is given each block, beginning with the one after the period's {@link openingState}
  * @throws BillingError `BOOKS_GONE`, `BOOKS_UNREADABLE`
  */
 export async function sumParts(
   street: ReadAccounts,
   period: Period,
   parts: readonly BillPart[],
+  observe?: (block: FinalBlock) => void,
 ): Promise<{ readonly sums: readonly PartSums[]; readonly dues: Dues; readonly streetDifferences: bigint }> {
   const { ledger } = street;
   if (!isHeld(street, period.from))
@@ -107,6 +109,7 @@ export async function sumParts(
   let streetDifferences = 0n;
   const start = sums.find(({ since }) => Number.isFinite(since))?.since;
   for await (const block of blocks.after(first, period.to, start)) {
+    observe?.(block);
     addToDues(dues, block);
     for (const one of sums) addBlock(one, block);
     const within = (block.final?.differences ?? []).filter(({ booked }) =>

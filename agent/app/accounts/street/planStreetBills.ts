@@ -29,10 +29,11 @@ import { type Part, without } from "../bills/runParts.ts";
 import { roundingShareOf, withRoundingShare } from "../bills/runRounding.ts";
 import { byAccount } from "../books/accountRecords.ts";
 import { taxedAdjustments } from "../books/adjustmentTax.ts";
+import { addToScan, type BlockScan, openScan } from "../doubts/blockScan.ts";
 import { streetFindings } from "../doubts/streetFindings.ts";
-import { ALL_TIME, localText } from "../site/siteAccounts.ts";
+import { localText } from "../site/siteAccounts.ts";
 import { addOpeningDifferences, pendingByEnd } from "./billedDifferences.ts";
-import { assertBillable } from "./billedSharing.ts";
+import { assertBillable, upToCommunity } from "./billedSharing.ts";
 import { streetDrafter } from "./draftStreetBill.ts";
 import type { Household } from "./households.ts";
 import { allPayments } from "./paymentsArchive.ts";
@@ -41,7 +42,7 @@ import { streetRedrafter } from "./redraftStreetBills.ts";
 import { householdOf, type StreetAccounts } from "./streetAccounts.ts";
 import { movementOf, owedCents, roundOwed, type StreetPayment } from "./streetPayments.ts";
 import { type StreetPeriod, streetRoundingShares } from "./streetRounding.ts";
-import { billsWithOtherMoves, hasOtherMoves } from "./tenancies.ts";
+import { billsWithOtherMoves, hasOtherMoves, movedStays } from "./tenancies.ts";
 
 export type StreetDrafts = Drafts & {
   /**
@@ -51,6 +52,7 @@ export type StreetDrafts = Drafts & {
   readonly ledgerCents: number | null;
   /** Every household's sums for the whole period, or null if its blocks are pruned. */
   readonly periodSums: readonly PartSums[] | null;
+  readonly scan: BlockScan | null;
 };
 
 /**
@@ -80,10 +82,7 @@ export async function planStreetBills(
     ...(await streetInputs(street, issued)),
     lastNumber: issued.entries.length,
     paysToNewestBill: true,
-    staysOf: (account: string) => {
-      const { from, to, tenancy } = householdOf(street, account);
-      return tenancy ? [{ from: intervalIndex(from), to: intervalIndex(to ?? ALL_TIME.to) }] : [];
-    },
+    staysOf: (account: string) => movedStays(householdOf(street, account)),
     currencies: await currenciesOf(ledger),
     excludedBefore: (interval: number) => excluded.filter(({ to }) => to <= interval),
     draft: (parts: readonly Part[], period: Period, compared: readonly Part[]) =>
@@ -94,8 +93,10 @@ export async function planStreetBills(
   // The period is checked even if it has no charges, so that the refusal names the source to bill from.
   // Earlier releases could bill an unregistered time, and such a bill can still be corrected.
   const unbilled = without(request.period, issued.entries);
-  for (const period of unbilled) assertBillable(street, answers, period);
-  const run = await planRun(source, request);
+  for (const time of unbilled) assertBillable(street, answers, time);
+  const period =
+    request.cancels === undefined ? upToCommunity(street, answers, request.period) : request.period;
+  const run = await planRun(source, { ...request, period });
   for (const { standing, part } of run.bills)
     if (standing === "new" && part.issued === null) assertBillable(street, answers, part);
   assertNotBilledIn(community, run.bills);
@@ -208,6 +209,7 @@ async function drafts(
     redraft,
     ledgerCents: inside?.whole.ledgerCents ?? null,
     periodSums: inside?.whole.sums ?? null,
+    scan: inside?.scan ?? null,
   };
 }
 
@@ -217,17 +219,21 @@ async function sumPeriod(
   period: Period,
   parts: readonly BillPart[],
   posted: readonly StreetPayment[],
-): Promise<{ readonly sums: readonly PartSums[]; readonly whole: StreetPeriod }> {
+): Promise<{ readonly sums: readonly PartSums[]; readonly whole: StreetPeriod; readonly scan: BlockScan }> {
   const isWhole = ({ from, to }: Period) => from === period.from && to === period.to;
   const others = street.households
     .filter((household) => !parts.some((part) => part.household === household && isWhole(part)))
     .map((household) => ({ ...period, household }));
-  const { sums, dues, streetDifferences } = await sumParts(street, period, [...parts, ...others]);
+  const scan = await openScan(street, period.from);
+  const { sums, dues, streetDifferences } = await sumParts(street, period, [...parts, ...others], (block) =>
+    addToScan(scan, block, street.genesis.intervalMs),
+  );
   const wholeSums = street.households.flatMap((household) =>
     sums.filter(({ part }) => part.household === household && isWhole(part)),
   );
   return {
     sums: sums.slice(0, parts.length),
+    scan,
     whole: {
       ...period,
       sums: wholeSums,

@@ -25,6 +25,7 @@ import { amountOf } from "../bills/ownLines.ts";
 import type { Run } from "../bills/planRun.ts";
 import { alignedPeriod, without } from "../bills/runParts.ts";
 import { type KnownMovements, readAllRecords } from "../books/accountRecords.ts";
+import { upToCommunity } from "./billedSharing.ts";
 import { owedBalances } from "./owedBalances.ts";
 import { streetMovements } from "./paymentsArchive.ts";
 import { planStreetBills, type StreetDrafts, streetDifferences, unreadIn } from "./planStreetBills.ts";
@@ -66,13 +67,7 @@ export function streetAccounting(street: StreetAccounts): Accounting {
     planBills: (order) => billsPlan(street, issued, order),
     differences: (reach) => streetDifferences(street, issued, reach),
     issuedBills: async (period) =>
-      Promise.all(
-        issued
-          .within(
-            await alignedPeriod({ ...street, issued, currencies: await currenciesOf(street.ledger) }, period),
-          )
-          .map(documentAt),
-      ),
+      Promise.all(issued.within(await periodOfRun(street, issued, period)).map(documentAt)),
     bill: async (number) => {
       const entry = street.issued[number - 1];
       return entry === undefined ? null : documentAt(entry);
@@ -84,6 +79,12 @@ export function streetAccounting(street: StreetAccounts): Accounting {
       return paymentsPlan(street, [...paymentContents(street, bookings), ...further], stored);
     },
   };
+}
+
+/** Returns the time that a run for a period bills. */
+async function periodOfRun(street: StreetAccounts, issued: IssuedSeries, asked: Period): Promise<Period> {
+  const period = upToCommunity(street, await communityPeriods(street.ledger), asked);
+  return alignedPeriod({ ...street, issued, currencies: await currenciesOf(street.ledger) }, period);
 }
 
 async function currentMovements(street: StreetAccounts): Promise<KnownMovements> {

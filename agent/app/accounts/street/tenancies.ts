@@ -8,10 +8,15 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Bill } from "../../../api/printed/bills.ts";
 import type { StreetMove } from "../../../config/stored/streetMovesFile.ts";
+import { MAX_INTERVALS_PER_BLOCK } from "../../../core/ledger/blocks/block.ts";
 import type { Difference } from "../../../core/ledger/reports/difference.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { ACTIVE_AFTER } from "../../../core/ledger/state/pendingChange.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
+import { intervalIndex } from "../../../core/units.ts";
 import { nullIfLost } from "../bills/billFiles.ts";
 import type { IssuedSeries } from "../bills/issuedSeries.ts";
+import { ALL_TIME } from "../site/siteAccounts.ts";
 import type { Household } from "./households.ts";
 
 /** Gives the households the days of these moves, in place of any that they had. */
@@ -25,6 +30,10 @@ export function withMoves(
     households.filter(({ account }) => accounts.includes(account));
   const sinceOf = ({ former, next, atMs }: StreetMove) =>
     Math.min(atMs / intervalMs, named(former)[0]?.to ?? Infinity, named(next)[0]?.from ?? Infinity);
+
+  // A membership begins later than its `from` if blocks settled several intervals while it joined.
+  const untilOf = ({ next, atMs }: StreetMove) =>
+    Math.max(atMs / intervalMs, (named(next)[0]?.from ?? 0) + ACTIVE_AFTER * MAX_INTERVALS_PER_BLOCK);
 
   return households.map((undated) => {
     const ofHome = movesOfHome(moves, undated.account);
@@ -43,11 +52,18 @@ export function withMoves(
         from,
         to,
         otherKeys: new Set(others.flatMap(({ keys }) => [...keys])),
-        moves: ofHome.map((move) => ({ move, since: sinceOf(move) })),
+        moves: ofHome.map((move) => ({ move, since: sinceOf(move), until: untilOf(move) })),
         undated,
       },
     };
   });
+}
+
+/** Returns the time in which a dated move can give a household charges, or take them from it. */
+export function movedStays({ from, to, tenancy }: Household): readonly Period[] {
+  if (tenancy === undefined) return [];
+  const end = Math.max(to ?? ALL_TIME.to, tenancy.undated.to ?? 0);
+  return [{ from: intervalIndex(from), to: intervalIndex(end) }];
 }
 
 /** Returns true if a household pays for its home's energy of an interval. */

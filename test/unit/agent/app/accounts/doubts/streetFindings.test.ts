@@ -62,8 +62,9 @@ function withStreet(name, plan, use) {
       const { policy = policyFrom(1), head, ...rest } = plan;
       const open = async (more) =>
         streetAccounting(
-          await inventedStreet(directory, { ...rest, head: { policies: [{ policy }], ...head }, ...more }),
+          await inventedStreet(directory, { head: { policies: [{ policy }], ...head }, ...rest, ...more }),
         );
+      const change = (more) => Object.assign(rest, more);
       const run = async (from, to, order = {}, more = {}) => {
         const planned = await (await open(more)).planBills({
           period: days(from, to),
@@ -86,7 +87,7 @@ function withStreet(name, plan, use) {
         const order = { period: days(from, to), corrects: false };
         await (await planDecision(await open(), { order, amount, isAlways: false, ...more })).commit();
       };
-      return use({ directory, open, run, decide });
+      return use({ directory, open, run, decide, change });
     }),
   );
 }
@@ -198,6 +199,53 @@ withStreet(
   },
 );
 
+const CROWNS = {
+  supplierPaidBy: "street",
+  timeZone: "UTC",
+  currency: "CZK",
+  supplierSells: "8",
+  supplierBuys: "2",
+};
+
+withStreet(
+  "a gap in a former currency is converted, and a correction and a cancellation keep its amount once",
+  {
+    blocks: AROUND_GAP,
+    settings: { changes: [{ from: "2027-01-05", formerCurrency: "CZK", exchangeRate: "25" }] },
+  },
+  async ({ run, decide, change }) => {
+    const inCrowns = euroPolicy({ ...CROWNS, trade: "5" }, { intervalMs: DAY_MS, earliest: day(1) });
+    const policies = [{ policy: inCrowns }, { policy: { ...policyFrom(5), version: 2 } }];
+    change({ head: { policies, members: new Map([[OAK, OPEN_GAP]]) } });
+    await (await run(1, 5, { named: ["1"] })).commit();
+    change({ head: { policies } });
+    assert.equal((await run(5, 6)).doubts, ["0001 unsettled-gap 10000 320"]);
+    await decide(5, 6, "accept");
+
+    const issued = async (from, order) => {
+      const { totals, commit } = await run(from, from + 1, { named: ["1"], ...order });
+      await commit();
+      return totals;
+    };
+    assert.equal(await issued(5), ["2: 0001 620"]);
+    change({ tenants: { "0001": { name: "Oak", address: "" } } });
+    assert.equal(await issued(5, { corrects: true }), ["3: 0001 620"]);
+    assert.equal(await issued(5, { corrects: true, cancels: 3 }), ["4: 0001 0"]);
+    assert.equal(await issued(5, { corrects: true, cancels: 4 }), ["5: 0001 620"]);
+    assert.equal(await issued(6), ["6: 0001 300"]);
+  },
+);
+
+withStreet(
+  "a run without doubts reads its blocks once",
+  { blocks: Array(20).fill(USUAL) },
+  async ({ open }) => {
+    const accounting = await open();
+    await accounting.planBills({ period: days(1, 21), corrects: false });
+    assert.is(accounting.street.ledger.source.heightsRead.filter((at) => at === 7).length, 1);
+  },
+);
+
 withStreet(
   "a gap that is settled after the period is not doubted",
   { blocks: [...AROUND_GAP, counted(2, 3, 1_000n, 11_000n)] },
@@ -274,6 +322,20 @@ withStreet(
   },
   async ({ run }) => {
     assert.equal((await run(1, 3)).doubts, ["0002 above-rating 5000 -160"]);
+  },
+);
+
+const lateJump = counted(1, 2, 0n, 50_000n);
+lateJump.late[0].correction.basis = limited({ overRating: 5_000n }).adjustments[0].basis;
+
+withStreet(
+  "a doubt about late energy from before the day of a move holds the former household's bill",
+  {
+    blocks: [{}, lateJump],
+    households: withMoves(SUCCESSION, [{ former: "0001", next: "0002", atMs: day(2) * DAY_MS }], DAY_MS),
+  },
+  async ({ run }) => {
+    assert.equal((await run(1, 3)).doubts, ["0001 above-rating 5000 -160"]);
   },
 );
 

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
+import { planDecision, planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
 import { assertBillable } from "../../../../../../agent/app/accounts/street/billedSharing.ts";
 import { assertSettled, unreadIn } from "../../../../../../agent/app/accounts/street/planStreetBills.ts";
 import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
@@ -311,7 +311,10 @@ testInDirectory("the next bill settles what a bill lacked without its blocks, on
     head: LATE_HEAD,
     blocks: [{}, { late: LATE_READING, final }, USUAL, USUAL],
   });
-  await issue(directory, planWith({ unchecked: [{ member: OAK, from: day(1), to: day(1) }] }), days(1, 3));
+  const lacking = planWith({ unchecked: [{ member: OAK, from: day(1), to: day(1) }] });
+  const keep = { order: { period: days(1, 3), corrects: false }, amount: "keep", isAlways: false };
+  await (await planDecision(await accountingOf(directory, lacking), keep)).commit();
+  await issue(directory, lacking, days(1, 3));
 
   const fetched = planWith(finalSale(OAK, 2));
   const listed = async () =>

@@ -1,0 +1,116 @@
+/** Collects what the search for a street's doubts needs from consecutive blocks, while the bills read them. */
+
+import type { FinalBlock, LateSpan } from "../../../core/ledger/reports/difference.ts";
+import type { LedgerState } from "../../../core/ledger/state/state.ts";
+import type { MemberId } from "../../../core/membership/address.ts";
+import { rosterOf } from "../../../core/membership/roster.ts";
+import type { BoundaryRegisters } from "../../../core/metering/boundaryRegisters.ts";
+import { oldestOpen } from "../../../core/metering/coverage.ts";
+import { laterInterval } from "../../../core/metering/interval.ts";
+import { latePeriodOf } from "../../../core/site/tenancy.ts";
+import type { LedgerStates } from "../../ledger/reader/states.ts";
+import { type LateEntry, type LimitedEnergy, lateEntriesIn, limitedEnergyIn } from "../lateEntries.ts";
+import { addRun, type Run } from "../site/tally.ts";
+import type { Household } from "../street/households.ts";
+import { openingState, type StreetAccounts } from "../street/streetAccounts.ts";
+import { overlapsOf, type Span } from "./findings.ts";
+import type { Owner } from "./ledgerSearch.ts";
+import type { SettledRuns } from "./unsettledGaps.ts";
+
+export type BlockScan = {
+  /** The first interval of its blocks. */
+  readonly from: number;
+  /** The height of its last block, and the interval after that block. */
+  last: Pick<LedgerState, "height" | "nextInterval">;
+  readonly byKey: ReadonlyMap<MemberId, SettledRuns>;
+  readonly limited: LimitedEnergy[];
+  /** The late energy of more than 35 days. */
+  readonly longGaps: LateEntry[];
+  /** The late energy that this gateway cannot settle finally. */
+  readonly unchecked: (LateSpan & { readonly booked: number })[];
+};
+
+const NO_ENERGY = { consumed: 0n, generated: 0n, amount: 0n };
+
+/** Begins a scan at the {@link openingState} of an interval. */
+export async function openScan({ ledger, households }: StreetAccounts, from: number): Promise<BlockScan> {
+  const first = await openingState(ledger, from);
+  const byKey = settledRuns(ledger, ownersOf(households), first);
+  return { from: first.nextInterval, last: first, byKey, limited: [], longGaps: [], unchecked: [] };
+}
+
+/** Adds the block that follows the scan's last one. */
+export function addToScan(scan: BlockScan, block: FinalBlock, intervalMs: number): void {
+  const { height, from: booked, to } = block.header;
+  scan.last = { height, nextInterval: laterInterval(to, 1) };
+
+  addRuns(scan.byKey, block);
+  scan.limited.push(...limitedEnergyIn(block));
+  scan.longGaps.push(
+    ...lateEntriesIn(block).filter(({ outage }) => outage.from < oldestOpen(outage.to, intervalMs)),
+  );
+  scan.unchecked.push(...(block.final?.unchecked ?? []).map((span) => ({ ...span, booked })));
+}
+
+export function ownersOf(households: readonly Household[]): readonly Owner[] {
+  return households.map((household) => ownerFor(household, households));
+}
+
+/** After a dated move, another household of the home pays for a part of this one's membership. */
+function ownerFor(household: Household, households: readonly Household[]): Owner {
+  const { keys, tenancy } = household;
+  const joined = (tenancy?.undated ?? household).from;
+  const payers = households.filter((one) => one === household || tenancy?.otherKeys.has(one.member));
+  const staysIn = (span: Span) =>
+    payers.flatMap(({ account, from, tenancy: own }) => {
+      const paid = { from: Math.max(from, joined), to: own?.to ?? span.to };
+      return overlapsOf([span], [paid]).map((stay) => ({ ...stay, account }));
+    });
+  return { keys, staysIn };
+}
+
+/** Begins each household's runs with what a state has settled around its open gaps. */
+function settledRuns(
+  ledger: LedgerStates,
+  owners: readonly Owner[],
+  state: LedgerState,
+): ReadonlyMap<MemberId, SettledRuns> {
+  const members = [state, ledger.head].flatMap(
+    ({ roster }) => rosterOf(ledger.context.genesis, roster).members,
+  );
+  const flat = (boundary: BoundaryRegisters | null | undefined) => boundary?.registers.flat() ?? [];
+
+  return new Map(
+    owners.flatMap((owner) => {
+      const runs: Run[] = [];
+      for (const { gaps, edge } of [...owner.keys].flatMap((key) => state.members.get(key)?.coverage ?? [])) {
+        const ends = [
+          ...gaps.map(({ from: to, before }) => ({ to, before })),
+          { to: state.nextInterval, before: edge },
+        ];
+        for (const [at, { to, before }] of ends.entries()) {
+          const gap = gaps[at - 1];
+          const from = gap ? laterInterval(gap.to, 1) : to;
+          if (from < to || before !== null)
+            runs.push({ from, to, start: flat(gap ? gap.after : before), end: flat(before) });
+        }
+      }
+      const roles = members.findLast(({ id }) => owner.keys.has(id))?.meters.map(({ role }) => role) ?? [];
+      const settled = { owner, roles, runs, expectedTo: 0 };
+      return [...owner.keys].map((key) => [key, settled] as const);
+    }),
+  );
+}
+
+function addRuns(byKey: ReadonlyMap<MemberId, SettledRuns>, block: FinalBlock): void {
+  for (const { correction, outage } of lateEntriesIn(block))
+    if (outage.start.length > 0) addRun(byKey.get(correction.member)?.runs ?? [], outage);
+
+  for (const { interval, readings, outcome } of block.body.intervals) {
+    for (const { reading } of readings)
+      if (reading.content.kind === "measured")
+        addRun(byKey.get(reading.member)?.runs ?? [], latePeriodOf(reading, NO_ENERGY));
+    for (const own of outcome.missing.flatMap(({ member }) => byKey.get(member) ?? []))
+      own.expectedTo = interval + 1;
+  }
+}
