@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { planDecision, planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
+import { planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
 import { assertBillable } from "../../../../../../agent/app/accounts/street/billedSharing.ts";
 import { assertSettled, unreadIn } from "../../../../../../agent/app/accounts/street/planStreetBills.ts";
 import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
