@@ -88,7 +88,7 @@ async function askOfAdmin(ask: Ask, place: (name: string) => string): Promise<vo
   }
   const enrolment = (name: string) => join(place(name), "enrolment.cbor");
   const keys = ["--admin-keys", place("admin")];
-  const genesis = ["--out", place("genesis.cbor"), ...keys, "--street", "new-street"];
+  const genesis = ["--out", place("genesis.cbor"), ...keys, "--street", "new-street", "--mode", "islanded"];
   await ask("admin genesis", ...["dep1", "dep2", "dep3", "dep4"].map(enrolment), ...genesis);
   let sequence = 0;
   const change = (words: string, ...rest: readonly string[]) => {

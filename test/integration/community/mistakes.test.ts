@@ -214,8 +214,9 @@ test("a cancellation charges no doubtful values that nobody has accepted", () =>
     await ok("books undo bill-2 --yes");
     assert.is(await code("books undo bill-5 --yes"), "HISTORY_NOT_UNDONE");
     await load(unbalanced("2026-10", "2026-11", 5000));
-    assert.is(await code("books undo bill-1 --yes"), "HISTORY_NOT_UNDONE");
-    assert.is((await balances())[1], 8000);
+    // The seller's values are still those that the decision covers.
+    await ok("books undo bill-1 --yes");
+    assert.equal(await balances(), [-3000, 8000]);
   }));
 
 test("a cancelled bill whose doubt was accepted is charged again with the same values", () =>

@@ -22,6 +22,8 @@ import { edso, writeConfig } from "../../support/commands/cliWorld.ts";
 const day = (number: number) => `2026-03-0${number}`;
 const days = (from: number, to: number) => ["--all", "--from", day(from), "--to", day(to), "--yes", "--json"];
 const PLAN = { from: day(1), until: day(6), tariff: { supplierPaidBy: "homes" } } as const;
+/** The street has not answered how its sharing reaches the supplier's bill, which is a doubt. */
+const KEEP_TRADES = ["books", "decide", ...days(1, 5).slice(0, -1), "--keep", "--always"];
 /** The odd homes have solar panels. The numbers of the first two are those of the laptop's members. */
 const HOMES = ["dep1", "dep2", "dep4", "dep5"];
 const POINTS = [[1, 2], [3], [4], [5, 6]].map((own) =>
@@ -180,6 +182,7 @@ test("the gateway's web UI keeps the community, and asks for the password before
 
 test("no day is billed from both the ledger and the operator's file", () =>
   withMovedCommunity(async ({ billed, directory, street, run, load, out }) => {
+    await street(KEEP_TRADES);
     const refused = await street(["bill", ...days(1, 3), ...out]);
     assert.match(
       refused.error,
@@ -229,6 +232,7 @@ test("a community that bills a time before the street's first bills asks for the
           `${data}-out`,
         ];
         await writeFile(join(directory, "bill.yaml"), "issuer: Elm Street\n");
+        await street(KEEP_TRADES);
         assert.ok(newBills(await street(bill))[0]!.figures.openingCents > 0);
         await laptop.load(edaWorkbook(sharedDays(day(1), day(3))));
         await cp(laptop.data, data, { recursive: true });
