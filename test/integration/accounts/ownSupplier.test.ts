@@ -6,6 +6,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { figuresOf } from "../../../agent/app/accounts/bills/figures.ts";
 import { crossCheck, invoiceBookings } from "../../../agent/app/accounts/bills/invoice.ts";
+import { ownSupplierBookings } from "../../../agent/app/accounts/site/balances.ts";
 import { Bookkeeper } from "../../../agent/app/accounts/site/bookkeeper.ts";
 import { withSteps } from "../../../agent/app/accounts/site/siteAccounts.ts";
 import { usageOf } from "../../../agent/app/accounts/site/usage.ts";
@@ -121,7 +122,7 @@ function assertCents(bills, expected) {
 
 test("the bills and the supplier's invoice leave the flat out, also after its meter was silent", () =>
   withTemporaryDirectory(async (directory) => {
-    const { third, use, pass, read } = await building(directory);
+    const { site, third, use, pass, read } = await building(directory);
     const night = [0, 400, 200, 2_000];
     for (const one of USES) await use(one);
     third.isSilent = true;
@@ -150,6 +151,16 @@ test("the bills and the supplier's invoice leave the flat out, also after its me
     // The supplier adds 9.90 of fixed charges, and the tenants have used 6,700 and 3,200 Wh.
     const postings = invoiceBookings(usage, BigInt(Math.round((invoice + 990) * 10_000)), "consumption", []);
     assertCents(billsOf(usageOf(withSteps(accounts, postings), period)), [first + 670, second + 320, -plant]);
+
+    // A run of bills takes the flat out of the ledger's own balances, once.
+    await site.submit(steps(...ownSupplierBookings(accounts)));
+    await pass(1);
+    const after = (await read()).accounts;
+    const balances = ["house", "supplier"].map((one) => ({
+      dueMicroCoins: after.state.money.accounts.get(one),
+    }));
+    assertCents(balances, [plant, invoice]);
+    assert.equal(ownSupplierBookings(after), []);
   }));
 
 test("a flat that gives up its own supplier shares the plant's energy from then on", () =>

@@ -20,7 +20,7 @@ import { taxedAdjustments } from "../books/adjustmentTax.ts";
 import { unpostedAfter } from "../books/offLedger.ts";
 import { OFF_LEDGER_TEXT } from "../books/reservedTexts.ts";
 import { siteFindings } from "../doubts/siteFindings.ts";
-import { bookingOf, moveBookings } from "../site/balances.ts";
+import { bookingOf, moveBookings, ownSupplierBookings } from "../site/balances.ts";
 import type { OpenAccounts } from "../site/openAccounts.ts";
 import {
   ALL_TIME,
@@ -98,9 +98,10 @@ export async function planBills(
     siteAccounts,
     postings.filter((step) => step.kind === "book"),
   );
+  const deducted = added.length === 0 ? [] : ownSupplierBookings(siteAccounts);
   return {
     ...run,
-    steps: [...run.drafted.steps, ...entries, ...postings],
+    steps: [...run.drafted.steps, ...entries, ...postings, ...deducted],
     texts: Object.fromEntries(keys.map((key) => [key, OFF_LEDGER_TEXT])),
   };
 }

@@ -4,6 +4,7 @@
  * with the reason `move` then corrects the ledger's balance.
  */
 
+import { totalOf } from "../../../base/totalOf.ts";
 import { addTo } from "../../../core/integers.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { AccountId } from "../../../core/market/accounts.ts";
@@ -79,6 +80,15 @@ export function moveBookings(siteAccounts: SiteAccounts): readonly AccountStep[]
     const amount = (held.get(account) ?? 0n) - (due.get(account) ?? 0n);
     return bookingOf("move", [account, HOUSE], amount, siteAccounts.state.nextInterval);
   });
+}
+
+/** Returns the posting that takes what the ledger has charged for flats with their own supplier off the house. */
+export function ownSupplierBookings(siteAccounts: SiteAccounts): readonly AccountStep[] {
+  if (siteAccounts.supplierChanges.length === 0) return [];
+  const totalIn = (balances: Balances) =>
+    totalOf([...balances], ([account, amount]) => (isSiteAccount(account) ? amount : 0n));
+  const charged = totalIn(balancesBefore(siteAccounts, ALL_TIME.to)) - totalIn(ledgerBalances(siteAccounts));
+  return bookingOf("move", ["supplier", HOUSE], charged, siteAccounts.state.nextInterval);
 }
 
 /**
