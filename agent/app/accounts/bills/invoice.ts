@@ -53,8 +53,8 @@ export function shareBookings(
  * posted are subtracted, so entering an invoice again posts only the change.
  *
  * @param invoice micro-coins including tax, minus feed-in earnings
- * @param lateExcess the period's excess over the mean price. The supplier never charged it, so the house gets its
- *   own part back before the difference is divided.
+ * @param lateExcess the period's excess over the mean price. The supplier never charged it, so the house, which
+ *   credits the tenants' parts, gets it back before the difference is divided.
  */
 export function lackingShares(
   usage: PeriodUsage,
@@ -66,7 +66,7 @@ export function lackingShares(
   const weights = weightsOf(usage, rule);
   const base = totalOf([...weights.values()], (weight) => weight);
   const difference = invoice - supplierReceived(usage);
-  const divided = difference + totalOf(lateExcess, (one) => (one.account === HOUSE ? one.microCoins : 0n));
+  const divided = difference + totalOf(lateExcess, ({ microCoins }) => microCoins);
   const quota = (account: SiteAccount) =>
     base === 0n ? 0n : (divided * (weights.get(account) ?? 0n)) / base;
   const accounts = accountsOf(siteAccounts);

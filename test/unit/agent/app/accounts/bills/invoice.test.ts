@@ -36,14 +36,14 @@ test("equal shares count the time in each flat, and a vacant flat only on the da
   assert.equal(sharesOf(1_400n, "equal", { events, used }), { "0001": 200n, "0002": 100n, house: 100n });
 });
 
-test("entering an invoice again posts only the change, and the house gets its late excess back first", () => {
+test("entering an invoice again posts only the change, and the house gets all late excess back first", () => {
   const events = [posting("supplier", "0001", "supplier", 3, at(2))];
   assert.equal(sharesOf(61_000n, "consumption", { events }), { "0002": 20_000n, house: 10_000n });
   const excess = [
     { account: "house", microCoins: 60n },
     { account: "0001", microCoins: 600n },
   ];
-  assert.equal(sharesOf(1_060n, "consumption", { excess }), { "0001": 60n, "0002": 40n, house: -40n });
+  assert.equal(sharesOf(460n, "consumption", { excess }), { "0001": 60n, "0002": 40n, house: -640n });
 });
 
 test("the check accounts for the main meter's energy and for every billed cent", () => {
