@@ -6,9 +6,12 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { Bill } from "../../api/printed/bills.ts";
+import { greatest } from "../../core/integers.ts";
+import { isOwnLine } from "../accounts/bills/lineOrigin.ts";
+import { amountOf } from "../accounts/bills/ownLines.ts";
 import type { Drafts, RunBill, RunRequest } from "../accounts/bills/planRun.ts";
 import { issuedPart, type Part } from "../accounts/bills/runParts.ts";
-import { addFinding, type Findings, UNKNOWN_SIZE } from "../accounts/doubts/findings.ts";
+import { addFinding, type Findings } from "../accounts/doubts/findings.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
 
 /** The values of a part that a new bill charges, wholly or as a difference. */
@@ -26,8 +29,9 @@ export async function communityFindings(
 
     for (const { part, origin } of sources.filter((source) => needsDecision(source, one, repeated))) {
       const wh = BigInt(origin?.points.reduce((sum, point) => sum + point.wh, 0) ?? 0);
+      const figures = { wh, stake: stakeOf(one, part), proposed: 0n };
       for (const cause of origin?.doubts ?? [])
-        addFinding(findings, one.part, { from: part.from, to: part.to, cause, ...UNKNOWN_SIZE, wh });
+        addFinding(findings, one.part, { from: part.from, to: part.to, cause, ...figures });
     }
   }
   return findings;
@@ -44,6 +48,20 @@ export async function withEarlierSources(
     stated.push(sources.length > 1 ? { ...one, bill: withSources(one.bill, sources) } : one);
   }
   return stated;
+}
+
+/**
+ * The true values are not known, so all that a bill charges or pays for the energy of a part is at stake. A later bill
+ * settles corrected values, so the stake is positive and nothing is credited now. A value of 0 says nothing about the size.
+ */
+function stakeOf({ part: own, bill }: RunBill, part: Part): bigint | null {
+  const number = part === own ? undefined : part.issued?.number;
+  const lines = bill.figures.lines.filter((line) => line.forBill === number && !isOwnLine(line));
+  const sizeOf = (isSale: boolean) => {
+    const amount = amountOf(lines.filter((line) => (line.isSale ?? false) === isSale));
+    return greatest(amount, -amount);
+  };
+  return sizeOf(false) + sizeOf(true) || null;
 }
 
 /**

@@ -185,9 +185,10 @@ test("provisional values and unequal purchases and sales are billed only if acce
     const report = await readFile(join(data, "../check.html"), "utf8");
     const aBill = `${report.split("<style>")[0]}<style>${BILL_STYLE}</style>`;
     assert.equal([REPORT_START.test(report.slice(0, 32_768)), REPORT_START.test(aBill)], [true, false]);
+    // Only the buyer waits, because the other member's energy is worth less than 1.00.
     assert.match((await bill(...DAYS)).error, "BILLS_WAIT");
     await accept(...DAYS);
-    assert.equal(newBills(await bill(...DAYS))[1]?.operator?.doubts, ["provisional", "imbalance"]);
+    assert.equal(newBills(await bill(...DAYS))[0]?.operator?.doubts, ["provisional", "imbalance"]);
     assert.match(
       await readFile(join(data, "../bills/all.html"), "utf8"),
       /values are provisional.*purchases differ from its sales/,

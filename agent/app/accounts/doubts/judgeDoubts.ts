@@ -77,8 +77,8 @@ function ruleKey({ account, cause }: Readonly<Record<"account" | "cause", string
   return `${account} ${cause}`;
 }
 
-/** The id depends on all that the treasurer was shown, so a decision never applies to other figures. */
-function doubtOf({ account, settings }: Part, finding: Finding, intervalMs: number): Doubt {
+/** The id depends on the bill and on all that the treasurer was shown, so a decision applies to nothing else. */
+function doubtOf({ account, settings, from: billFrom }: Part, finding: Finding, intervalMs: number): Doubt {
   const { cause, isSale, wh, proposed, factor, times } = finding;
   const inMs = ({ from, to }: Span) => ({ fromMs: from * intervalMs, toMs: to * intervalMs });
   const shown = {
@@ -90,7 +90,7 @@ function doubtOf({ account, settings }: Part, finding: Finding, intervalMs: numb
     proposedCents: proposed === null ? null : centsOf(proposed, settings),
   };
   return {
-    id: hashOf(Buffer.from(JSON.stringify(Object.values(shown)))).slice(0, ID_CHARACTERS),
+    id: hashOf(Buffer.from(JSON.stringify([billFrom, ...Object.values(shown)]))).slice(0, ID_CHARACTERS),
     ...shown,
     ...(factor !== undefined && { factor }),
     ...(times && { times: times.map(inMs) }),

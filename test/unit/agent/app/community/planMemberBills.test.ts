@@ -170,12 +170,12 @@ test("a member who is added late also gets bills for the periods that the others
 
 test("doubtful values make the bills wait for a decision, which they then state", () =>
   withOakRoad(async ({ load, bill, planBills }) => {
-    await load(shared(JANUARY, 10, { sold: 9, ...PROVISIONAL }));
+    await load(shared(JANUARY, 10, { sold: 11, ...PROVISIONAL }));
     assert.equal(await doubtsOf(planBills(JANUARY)), [
       "0001 provisional 01-01 10000",
       "0001 imbalance 01-01 10000",
-      "0002 provisional 01-01 9000",
-      "0002 imbalance 01-01 9000",
+      "0002 provisional 01-01 11000",
+      "0002 imbalance 01-01 11000",
     ]);
     assert.equal(await bill(JANUARY), []);
     const [{ operator, doubts }] = await bill(JANUARY, { isAccepted: true });
@@ -199,10 +199,10 @@ test("a bill that makes up for earlier ones states the files and the doubts of t
     await bill(FEBRUARY, BUYER);
     await load(shared(FEBRUARY, 12), "february.csv");
     assert.equal(namesOf((await planBills(MARCH, BUYER)).bills[0].bill), ["quarter.csv", "february.csv"]);
-    await load(shared(JANUARY, 11, PROVISIONAL), "january.csv");
-    assert.equal(await doubtsOf(planBills(MARCH, BUYER)), ["0001 provisional 01-01 11000"]);
+    await load(shared(JANUARY, 16, PROVISIONAL), "january.csv");
+    assert.equal(await doubtsOf(planBills(MARCH, BUYER)), ["0001 provisional 01-01 16000"]);
     const [march] = await bill(MARCH, ACCEPTED);
-    assert.equal([march.figures.totalCents, march.operator.doubts], [260, ["provisional"]]);
+    assert.equal([march.figures.totalCents, march.operator.doubts], [360, ["provisional"]]);
     assert.equal(namesOf(march), ["quarter.csv", "january.csv", "february.csv"]);
   }));
 
@@ -283,8 +283,32 @@ test("a new price for an earlier time needs no new acceptance of its values, but
     setSettings({ changes: [{ from: "2027-01-01", buyerPrice: "0.30" }] });
     assert.is((await planBills(FEBRUARY, BUYER)).bills[0].bill.figures.totalCents, 400);
     setSettings({});
-    await load(shared(JANUARY, "10.0010", PROVISIONAL));
-    assert.equal(await doubtsOf(planBills(FEBRUARY, BUYER)), ["0001 provisional 01-01 10001"]);
+    await load(shared(JANUARY, 15, PROVISIONAL));
+    assert.equal(await doubtsOf(planBills(FEBRUARY, BUYER)), ["0001 provisional 01-01 15000"]);
+  }));
+
+test("doubtful energy that is worth less than 1.00 is billed as it is, and stated", () =>
+  withOakRoad(async ({ load, bill, planBills }) => {
+    await load([...shared(JANUARY, 5, PROVISIONAL), ...months(FEBRUARY)]);
+    assert.equal(await doubtsOf(planBills(JANUARY)), ["0001 provisional 01-01 5000"]);
+    const [seller] = await bill(JANUARY);
+    const stated = ({ figures, doubts }) => [figures.totalCents, ...doubts.map((one) => one.decidedBy)];
+    assert.equal(stated(seller), [-50, "threshold"]);
+
+    // Only the difference is in question when a later bill makes up for other values.
+    await bill(JANUARY, ACCEPTED);
+    await load(shared(JANUARY, 9, PROVISIONAL));
+    assert.equal(stated((await bill(FEBRUARY, BUYER))[0]), [280, "threshold"]);
+  }));
+
+test("a decision applies to one bill, even if a later bill has a doubt with the same figures", () =>
+  withOakRoad(async ({ load, bill, planBills }) => {
+    await load([...shared(JANUARY, 10, PROVISIONAL), ...months(FEBRUARY, MARCH)]);
+    await bill(JANUARY, ACCEPTED);
+    await load(shared(JANUARY, 20, PROVISIONAL));
+    await bill(FEBRUARY, ACCEPTED);
+    await load(shared(JANUARY, 10, PROVISIONAL));
+    assert.equal(await doubtsOf(planBills(MARCH, BUYER)), ["0001 provisional 01-01 10000"]);
   }));
 
 test.run();
