@@ -48,18 +48,19 @@ export async function writeBills(
       ownFiles.push({ name: `${name}.csv`, content: onLedger.itemsOf(index) });
     if (bill.number !== null) ownFiles.push({ name: `${name}.json`, content: billJson(bill) });
   }
-  const bankDetails = await readBankDetails(accounting.dataDirectory);
+  const { dataDirectory, tenants } = accounting;
+  const people = { tenants, bankDetails: await readBankDetails(dataDirectory) };
   const separator = separatorOf(accounting.settings);
   const replaced = isAll ? await replacedBills(documents, accounting) : [];
   const task = { label: "Writing", total: documents.length, unit: "bills" };
   const { files, warnings } = await withProgress(terminal, task, (report) =>
-    billExports(documents, bankDetails, separator, replaced, report),
+    billExports(documents, people, separator, replaced, report),
   );
   const all = bills.map(({ bill }) => bill);
   await writePrivateFiles(directory, [
     ...ownFiles,
     ...files,
-    { name: "all.csv", content: billsCsv(all, separator) },
+    { name: "all.csv", content: billsCsv(all, tenants, separator) },
   ]);
   return warnings;
 }

@@ -33,7 +33,7 @@ export async function prepareDownload(
   sources: Uploads,
   report: Report,
 ): Promise<(onProgress: Progress) => Promise<WrittenFile>> {
-  const { dataDirectory } = accounting;
+  const { dataDirectory, tenants } = accounting;
   if (asked.kind === "sepa") {
     await assertKnowsCancellations(accounting);
     const file = sepaFile(await readNamedBatch(dataDirectory, asked.id));
@@ -56,13 +56,13 @@ export async function prepareDownload(
   const replaced = await replacedBills(bills, accounting);
   const separator = separatorOf(first.style);
   if (asked.kind === "bookkeeping") {
-    const bytes = Buffer.from(bookkeepingCsv([...replaced, ...bills], separator));
+    const bytes = Buffer.from(bookkeepingCsv([...replaced, ...bills], tenants, separator));
     return async () => ({ name: `bookkeeping-${span}.csv`, bytes, warnings: [] });
   }
   return async (onProgress) => {
     const { files, warnings } = await billExports(
       bills,
-      await readBankDetails(dataDirectory),
+      { tenants, bankDetails: await readBankDetails(dataDirectory) },
       separator,
       replaced,
       onProgress,

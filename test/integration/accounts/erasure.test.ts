@@ -92,6 +92,28 @@ test("a community keeps a former member's name only in issued bills and SEPA fil
     assert.equal(newBills(await bill("2025-10", "2025-11", "--correct")), []);
   }));
 
+test("the lists of a billed month and a correction of it do not bring an erased member back", () =>
+  withLeaver(async ({ data, ok, settle, month }) => {
+    const out = join(dirname(data), "bills");
+    const write = (more) => ok(`bill --all --from 2025-10 --to 2025-11 ${more}`, out);
+    const named = () => filesWith(out, PERSONAL).map((name) => name.replace(/-\d.*/, ""));
+    await settle();
+    await write("--out");
+    assert.equal(
+      named().filter((name) => name.endsWith(".csv")),
+      ["all.csv", "bookkeeping.csv", "recipients.csv"],
+    );
+
+    await ok("community erase 2 --yes");
+    await write("--out");
+    assert.equal([...new Set(named())], ["0002-bill", "all.html"]);
+
+    rmSync(out, { recursive: true });
+    await month("2025-10", "2025-11", 200);
+    assert.match(await write("--correct --draft --out"), "0002");
+    assert.equal(named(), []);
+  }));
+
 test("a member is not erased while a bill or a payment may need her details", () =>
   withLeaver(async ({ run, leave, month, ok, bill, data }) => {
     const refusal = async () => {

@@ -67,13 +67,15 @@ export function lineSums({ lines }: Pick<Figures, "lines">): readonly string[] {
 
 /** Makes a draft the correction of an issued bill. It records that bill's figures, to show what has changed. */
 export function asCorrection(draft: Bill, { number, issuedMs, letter, figures, taxDetails }: Bill): Bill {
+  // A recipient who has been erased must not return in the correction.
+  const { name, address } = draft.letter.name + draft.letter.address === "" ? draft.letter : letter;
   return {
     ...draft,
     corrects: number,
     replaced: {
       issuedMs,
-      name: letter.name,
-      address: letter.address,
+      name,
+      address,
       figures,
       ...(taxDetails && { taxDetails }),
     },

@@ -3,8 +3,10 @@
 import type { Bill } from "../../../api/printed/bills.ts";
 import { type CsvSeparator, csvText } from "../../../core/ledger/reports/csv.ts";
 import { dateAt } from "../../../input/calendar.ts";
+import type { Accounting } from "../accounting.ts";
 import { directionTotal, openCents } from "../document/billDocument.ts";
 import { datesOf, numberCell } from "../document/bookkeepingCsv.ts";
+import { listedRecipient } from "../erasure/listedRecipient.ts";
 import { pointName, type SiteAccounts } from "../site/siteAccounts.ts";
 import type { UsageItem } from "../site/usage.ts";
 import { documentOf } from "./documentOf.ts";
@@ -68,9 +70,13 @@ export function itemsCsv(
  * Returns a CSV with one row for each bill. `net`, `tax in it` and `tax rate` describe the purchases.
  * It starts with a byte order mark so that Excel reads it as UTF-8.
  */
-export function billsCsv(bills: readonly Bill[], separator: CsvSeparator): string {
+export function billsCsv(
+  bills: readonly Bill[],
+  tenants: Accounting["tenants"],
+  separator: CsvSeparator,
+): string {
   const rows = bills.map((bill) => {
-    const { number, corrects, account, letter, style, figures } = bill;
+    const { number, corrects, account, style, figures } = bill;
     const document = documentOf(bill);
     const { totalCents, openingCents, dueCents, stays } = figures;
     const bought = directionTotal(figures, "purchase");
@@ -83,7 +89,7 @@ export function billsCsv(bills: readonly Bill[], separator: CsvSeparator): strin
       numberCell(number, bill),
       numberCell(corrects, bill),
       account,
-      letter.name,
+      listedRecipient(bill, tenants).name,
       stays.map(({ point }) => point).join(" "),
       figures.meteredWh,
       figures.gapWh,

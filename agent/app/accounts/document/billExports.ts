@@ -6,6 +6,8 @@ import { printedNumber } from "../../../input/billNumbers.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import type { Progress } from "../../ledger/source.ts";
+import type { Accounting } from "../accounting.ts";
+import { listedRecipient } from "../erasure/listedRecipient.ts";
 import { timeInZone } from "../timeInZone.ts";
 import { type BillDocument, openCents } from "./billDocument.ts";
 import { billArticle, billsPage } from "./billHtml.ts";
@@ -13,6 +15,7 @@ import { bookkeepingCsv, centsCell, numberCell } from "./bookkeepingCsv.ts";
 
 export type ExportFile = { readonly name: string; readonly content: string | Uint8Array };
 export type BillExports = { readonly files: readonly ExportFile[]; readonly warnings: readonly string[] };
+type People = Pick<Accounting, "tenants"> & { readonly bankDetails: BankDetailsByAccount };
 
 /** A warning names at most this many characters. */
 const MAX_NAMED_CHARACTERS = 8;
@@ -26,7 +29,7 @@ const MAX_NAMED_CHARACTERS = 8;
  */
 export async function billExports(
   bills: readonly BillDocument[],
-  bankDetails: BankDetailsByAccount,
+  people: People,
   separator: CsvSeparator = separatorOf(bills[0]?.style),
   replaced: readonly BillDocument[] = [],
   onProgress?: Progress,
@@ -58,8 +61,11 @@ export async function billExports(
   const issued = bills.filter(({ number }) => number !== null);
   if (issued.length > 0)
     files.push(
-      { name: "bookkeeping.csv", content: bookkeepingCsv([...replaced, ...issued], separator) },
-      { name: "recipients.csv", content: recipientsCsv(issued, bankDetails, separator) },
+      {
+        name: "bookkeeping.csv",
+        content: bookkeepingCsv([...replaced, ...issued], people.tenants, separator),
+      },
+      { name: "recipients.csv", content: recipientsCsv(issued, people, separator) },
     );
   return { files, warnings };
 }
@@ -86,11 +92,12 @@ function unprintableWarning(name: string, characters: readonly string[]): string
 /** Lists whom to send which file, for a mail merge. */
 function recipientsCsv(
   bills: readonly BillDocument[],
-  bankDetails: BankDetailsByAccount,
+  { tenants, bankDetails }: People,
   separator: CsvSeparator,
 ): string {
   const rows = bills
     .filter(({ isInternal }) => !isInternal)
+    .map((bill) => ({ ...bill, letter: { ...bill.letter, ...listedRecipient(bill, tenants) } }))
     .map((bill) => [
       ...[bill.account, bill.letter.name, bill.letter.address, bankDetails[bill.account]?.email ?? ""],
       ...[numberCell(bill.number, bill), centsCell(openCents(bill), bill.style), `${billFileName(bill)}.pdf`],

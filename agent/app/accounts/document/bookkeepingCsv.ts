@@ -9,6 +9,7 @@ import { printedNumber } from "../../../input/billNumbers.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import type { Accounting } from "../accounting.ts";
 import { nullIfLost } from "../bills/billFiles.ts";
+import { listedRecipient } from "../erasure/listedRecipient.ts";
 import { timeInZone } from "../timeInZone.ts";
 import { type BillDocument, isCreditNote, taxEntries, taxRoundingCents } from "./billDocument.ts";
 
@@ -29,11 +30,15 @@ type Amounts = {
  * Returns one row for each direction and tax rate of each bill, in the order of the numbers. A correction first reverses the
  * rows of the bill that it replaces. Drafts are left out. The byte order mark makes Excel read UTF-8.
  */
-export function bookkeepingCsv(bills: readonly BillDocument[], separator: CsvSeparator): string {
+export function bookkeepingCsv(
+  bills: readonly BillDocument[],
+  tenants: Accounting["tenants"],
+  separator: CsvSeparator,
+): string {
   const rows = bills
     .filter(({ number }) => number !== null)
     .toSorted((one, other) => `${one.number}`.localeCompare(`${other.number}`, "en", { numeric: true }))
-    .flatMap(rowsOf);
+    .flatMap((bill) => rowsOf(bill, tenants));
   return `\ufeff${csvText([HEADINGS, ...rows], separator)}`;
 }
 
@@ -73,7 +78,7 @@ export function numberCell(number: number | string | null, { style }: Pick<BillD
   return number === null ? "" : printedNumber(style, number);
 }
 
-function rowsOf(bill: BillDocument): readonly (readonly CsvCell[])[] {
+function rowsOf(bill: BillDocument, tenants: Accounting["tenants"]): readonly (readonly CsvCell[])[] {
   const { replaces, terms } = bill;
   const row = (type: string, of: BillDocument, amounts: readonly CsvCell[], direction = "") => [
     ...datesOf(bill),
@@ -82,7 +87,7 @@ function rowsOf(bill: BillDocument): readonly (readonly CsvCell[])[] {
       type,
       numberCell(replaces?.number ?? null, bill),
       bill.account,
-      of.letter.name,
+      listedRecipient(of, tenants).name,
     ],
     ...amounts,
     of.style.currency ?? "",

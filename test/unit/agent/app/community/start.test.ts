@@ -78,7 +78,7 @@ test("the numbers continue from the chosen one, and the documents show its prefi
     const { name, facts } = contentOf(await (await world.open()).bill(101));
     assert.equal([name.split(" ").at(-1), facts[1][1]], ["R-0101", "R-0099"]);
     assert.match(JSON.stringify(contentOf(documentOf(later)).due), "Closing balance of bill R-0101");
-    assert.match(bookkeepingCsv([documentOf(correction)], ","), "R-0101,reversal,R-0099");
+    assert.match(bookkeepingCsv([documentOf(correction)], {}, ","), "R-0101,reversal,R-0099");
     rmSync(join(world.data, "accounts/bills/issued-99.json"));
     assert.match(await refusalOf(world.open()), "is missing");
   }));

@@ -119,7 +119,7 @@ test("flats have their listed names, a fixed price has no chart, and net generat
 /** Returns the cells from `total` on. */
 function csvOf(lines, { figures = {}, ...more } = {}) {
   const bill = monthlyBill(1, lines, { figures: { meteredWh: 30, gapWh: 4, ...figures }, ...more });
-  return billsCsv([bill], ",").split("\r\n")[1].split(",").slice(7).join();
+  return billsCsv([bill], {}, ",").split("\r\n")[1].split(",").slice(7).join();
 }
 
 test("the row of a bill separates purchases from sales, and its amounts add up to the total", () => {

@@ -164,7 +164,9 @@ test("an export lets the event loop turn within each bill, and reports its progr
   const bills = [billOf(), billOf({ dueCents: 100 })];
   const reports = [] as number[];
   await billPdf(bills.slice(1));
-  const turns = await turnsDuring(() => billExports(bills, {}, ";", [], (done) => reports.push(done)));
+  const turns = await turnsDuring(() =>
+    billExports(bills, { tenants: {}, bankDetails: {} }, ";", [], (done) => reports.push(done)),
+  );
   // Each bill is drawn twice.
   assert.ok(turns >= 5 * 2 * bills.length, `${turns} turns`);
   assert.equal(reports, [0.5, 1, 1.5, 2]);

@@ -202,7 +202,7 @@ test("a released bill reads as before, and its correction reverses the netted ta
     number: 8,
   };
   assert.match(wordsOf(correction), "VAT €0.10 €0.20");
-  const rows = bookkeepingCsv([documentOf(correction)], ",")
+  const rows = bookkeepingCsv([documentOf(correction)], { [correction.account]: {} }, ",")
     .trim()
     .split("\r\n")
     .slice(1);

@@ -10,6 +10,7 @@ import { monthlyBill } from "../../../../../support/accounts/inventedBooks.ts";
 const FEBRUARY = documentOf(monthlyBill(2, 6_150));
 const billOf = (more) => ({ ...FEBRUARY, terms: null, ...more });
 const named = (name) => ({ letter: { ...FEBRUARY.letter, name } });
+const NOBODY = { tenants: {}, bankDetails: {} };
 const LOST = { replaces: { number: "1", document: null } };
 const contentsOf = ({ files }) => Object.fromEntries(files.map(({ name, content }) => [name, content]));
 
@@ -20,7 +21,9 @@ test("each bill has its own files, and the lists name the issued bills", async (
     billOf({ account: "0000", number: "3", isInternal: true, ...named("House"), ...LOST }),
   ];
   const details = { "0001": { email: "ada@example.org" } };
-  const exported = await billExports(bills, details, ";", [billOf({ number: "1" })]);
+  const exported = await billExports(bills, { tenants: { "0001": {} }, bankDetails: details }, ";", [
+    billOf({ number: "1" }),
+  ]);
   const contents = contentsOf(exported);
   const pages = ["0001-bill-2", "0002-draft-2027-02-01", "0000-bill-3", "all"];
   assert.equal(Object.keys(contents), [
@@ -39,7 +42,7 @@ test("each bill has its own files, and the lists name the issued bills", async (
 });
 
 test("drafts have no lists, and a warning names the first eight characters that the PDF cannot show", async () => {
-  const exported = await billExports([billOf({ number: null, ...named("一二三四五六七八九十") })], {});
+  const exported = await billExports([billOf({ number: null, ...named("一二三四五六七八九十") })], NOBODY);
   assert.equal(
     Object.keys(contentsOf(exported)).filter((name) => name.endsWith(".csv")),
     [],
@@ -52,7 +55,7 @@ test("drafts have no lists, and a warning names the first eight characters that 
 
 test("the correction of a lost bill warns that its reversal has no amounts", async () => {
   const style = { ...FEBRUARY.style, language: "de" };
-  const exported = await billExports([billOf({ ...LOST, style, ...named("\u0378 א") })], {});
+  const exported = await billExports([billOf({ ...LOST, style, ...named("\u0378 א") })], NOBODY);
   const [characters, lost] = exported.warnings;
   assert.match(characters, "box for U+0378, א (U+05D0), which");
   assert.match(lost, "the copy of bill 1 is lost");

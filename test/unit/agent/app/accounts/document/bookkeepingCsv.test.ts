@@ -30,7 +30,7 @@ const TAXED = billOf(1_097, {
 
 /** Returns the cells of the named columns for each row. */
 function columnsOf(bills, names) {
-  const [headings, ...rows] = bookkeepingCsv(bills, ",")
+  const [headings, ...rows] = bookkeepingCsv(bills, { "0001": {} }, ",")
     .trim()
     .split("\r\n")
     .map((line) => line.split(","));
@@ -43,7 +43,7 @@ function columnsOf(bills, names) {
 }
 
 test("a bill's row has its dates, its amounts and its terms of payment", () => {
-  assert.equal(bookkeepingCsv([billOf(6_150)], ";").split("\r\n"), [
+  assert.equal(bookkeepingCsv([billOf(6_150)], { "0001": {} }, ";").split("\r\n"), [
     "\ufeffdate;from;until;number;type;replaces;account;name;net;tax rate;tax;gross;currency;due date;reference;direction;tax status;tax number",
     "2027-03-02;2027-02-01;2027-02-28;2;bill;;0001;Ada Specimen;61,50;0;0,00;61,50;EUR;2027-03-16;RF1;;;",
     "",
