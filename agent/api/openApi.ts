@@ -63,7 +63,7 @@ export function openApi(version: string) {
           type: "http",
           scheme: "bearer",
           description:
-            "An API key from `edso owner key`. It has the right `look`, `change` with `--change`, or `device` with `--device NAME`. A key that was created with `--home` has the right `look`, except for the energy and money of other homes.",
+            "An API key from `edso owner key`. It has the right `look`, `change` with `--change`, or `device` with `--device NAME`. Only a key from `--street` or `--change` reads the energy and money of other homes.",
         },
       },
       responses: {

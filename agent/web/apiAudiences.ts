@@ -51,18 +51,16 @@ const AUDIENCES: Readonly<Record<keyof typeof ROUTES, Audience>> = {
   votes: "household",
   policies: "household",
   evidence: "household",
-  // These show what happens inside the home, who has read that, and what the household has signed.
+  // These show what happens inside the home, and who has read that.
   profile: "household",
   records: "household",
   access: "household",
-  changes: "household",
   // These act for the household, and also need the right to make changes.
   orderRecords: "household",
   askDesk: "household",
   castBallot: "household",
   swapMeter: "household",
   submit: "household",
-  markChangesSeen: "household",
   placeOffer: "household",
   placeCondition: "household",
   surplusConsent: "household",
@@ -83,6 +81,9 @@ const AUDIENCES: Readonly<Record<keyof typeof ROUTES, Audience>> = {
   grid: "street-keys",
   // A statement archive has the whole state at both of its ends, with every home's registers and balance.
   volume: "street-keys",
+  // Both answer with the signed changes, which on a treasurer's gateway include the neighbours' payments.
+  changes: "street-keys",
+  markChangesSeen: "street-keys",
 };
 
 const MATCHERS = Object.entries(ROUTES).map(([name, { method, path }]) => ({

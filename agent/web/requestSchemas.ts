@@ -206,4 +206,4 @@ export const choicesRequest = z.union([
   z.strictObject({ keepsProfile: z.boolean() }),
 ]);
 export const keyRequest = z.strictObject({ name: z.string().regex(KEY_NAME) });
-export const newKeyRequest = keyRequest.extend({ scope: z.enum(["home", "street"]).default("street") });
+export const newKeyRequest = keyRequest.extend({ scope: z.enum(["home", "street"]).default("home") });

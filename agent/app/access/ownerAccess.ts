@@ -5,20 +5,32 @@
  */
 
 import { CLAIM_CODE_FILE_NAME } from "../../config/stored/claimCodeFile.ts";
-import { type KeyRight, type OwnerFiles, SESSIONS_FILE } from "../../config/stored/ownerFiles.ts";
+import { type KeyRight, OwnerError, type OwnerFiles, SESSIONS_FILE } from "../../config/stored/ownerFiles.ts";
 import type { Audit } from "./audit.ts";
 
 export type OwnerAccess = { readonly files: OwnerFiles; readonly audit: Audit };
 
-/** Returns the new key. It replaces any key with the same name. */
+/** Returns the new key. It replaces any key with the same name, which the caller must tell its user. */
 export async function createKey(
   { files, audit }: OwnerAccess,
   name: string,
   right: KeyRight,
 ): Promise<string> {
+  const replaces = await hasKey(files, name);
   const key = await files.newKey(name, right);
+  if (replaces) await audit({ action: "key-removed", subject: name });
   await audit({ action: "key-created", subject: name });
   return key;
+}
+
+/** Like {@link createKey}, but ends no key. @throws OwnerError `OWNER_KEY_NAME_TAKEN` */
+export async function addKey(access: OwnerAccess, name: string, right: KeyRight): Promise<string> {
+  if (await hasKey(access.files, name)) throw new OwnerError("OWNER_KEY_NAME_TAKEN");
+  return createKey(access, name, right);
+}
+
+export async function hasKey(files: OwnerFiles, name: string): Promise<boolean> {
+  return (await files.choices()).keys.some((key) => key.name === name);
 }
 
 export async function removeKey({ files, audit }: OwnerAccess, name: string): Promise<void> {

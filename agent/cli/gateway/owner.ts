@@ -14,7 +14,7 @@ import {
   storedCertificate,
 } from "../../app/access/certificates.ts";
 import { type Feed, listFeeds } from "../../app/access/listFeeds.ts";
-import { createKey, createOwnerCode, resetOwner } from "../../app/access/ownerAccess.ts";
+import { createKey, createOwnerCode, hasKey, resetOwner } from "../../app/access/ownerAccess.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
@@ -31,7 +31,7 @@ import { figureTable } from "../shared/terminal/text.ts";
 
 type KeyFlags = GatewayFlags & {
   readonly change?: boolean;
-  readonly home?: boolean;
+  readonly street?: boolean;
   readonly light?: boolean;
   readonly device?: string;
 };
@@ -77,9 +77,16 @@ function keyCommand(dependencies: BaseDependencies): Command {
   return withGateway(new Command("key"))
     .description("create and print an API key for a program")
     .argument("<name>", "name of the program; replaces its previous key")
-    .option("--change", "also allow bids, votes and transactions (default: read-only, for the whole street)")
     .addOption(
-      new Option("--home", "only this home, its trades and the street's totals").conflicts([
+      new Option("--street", "also read the energy and money of all other homes").conflicts([
+        "light",
+        "device",
+      ]),
+    )
+    .option("--change", "like --street, and also allow bids, votes and transactions")
+    .addOption(
+      new Option("--home", "only this home, its trades and the street's totals (default)").conflicts([
+        "street",
         "change",
         "light",
         "device",
@@ -171,18 +178,18 @@ function printCode(code: string, { terminal }: BaseDependencies): void {
 
 async function printKey(name: string, flags: KeyFlags, dependencies: BaseDependencies): Promise<void> {
   if (!KEY_NAME.test(name)) throw usageError("invalid key name", "use 1 to 60 characters on one line");
-  const key = await createKey(
-    ownerAccessOf(flags, dependencies, "owner"),
-    name,
-    rightOf(flags, dependencies.nowMs()),
-  );
+  const access = ownerAccessOf(flags, dependencies, "owner");
+  const replaces = await hasKey(access.files, name);
+  const key = await createKey(access, name, rightOf(flags, dependencies.nowMs()));
+
   dependencies.terminal.out(`${key}\n`);
+  if (replaces) dependencies.terminal.error("The previous key with this name no longer works.\n");
   dependencies.terminal.error('Send it as "Authorization: Bearer KEY". It will not be shown again.\n');
 }
 
-function rightOf({ device, home, light, change }: KeyFlags, nowMs: number): KeyRight {
+function rightOf({ device, street, light, change }: KeyFlags, nowMs: number): KeyRight {
   if (device !== undefined) return { device: deviceOption(device), createdAtMs: nowMs };
-  if (home === true) return "home";
   if (light === true) return "light";
-  return change === true ? "change" : "look";
+  if (change === true) return "change";
+  return street === true ? "look" : "home";
 }

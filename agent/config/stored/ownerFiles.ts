@@ -73,7 +73,11 @@ const DEFAULT_CHOICES: OwnerChoices = {
 
 /** Thrown when the owner's settings cannot be stored. */
 export class OwnerError extends AgentError<
-  "OWNER_UNWRITABLE" | "OWNER_TOO_MANY_KEYS" | "OWNER_CERTIFICATE_INVALID" | "OWNER_INSTALLER_NOT_REMOVED"
+  | "OWNER_UNWRITABLE"
+  | "OWNER_KEY_NAME_TAKEN"
+  | "OWNER_TOO_MANY_KEYS"
+  | "OWNER_CERTIFICATE_INVALID"
+  | "OWNER_INSTALLER_NOT_REMOVED"
 > {}
 
 /** Reads and writes the owner's files. Methods that write throw {@link OwnerError}. */

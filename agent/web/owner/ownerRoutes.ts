@@ -2,7 +2,7 @@
 
 import { type Context, Hono } from "hono";
 import type * as z from "zod";
-import { createKey, type OwnerAccess, removeKey } from "../../app/access/ownerAccess.ts";
+import { addKey, type OwnerAccess, removeKey } from "../../app/access/ownerAccess.ts";
 import { hasAccounts } from "../../config/stored/accountsFiles.ts";
 import { scopeOfHash } from "../../config/stored/ownerFiles.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
@@ -88,7 +88,7 @@ function serveChoices(app: Hono, parts: PageParts): void {
   };
   serve("/choices", choicesRequest, (choice) => files.choose(choice));
   serve("/keys", newKeyRequest, ({ name, scope }, access) =>
-    createKey(access, name, scope === "home" ? "home" : "look"),
+    addKey(access, name, scope === "home" ? "home" : "look"),
   );
   serve("/keys/remove", keyRequest, ({ name }, access) => removeKey(access, name));
   serve("/sessions/end", endSessionsRequest, ({ ids }, { audit }) => endSessions(parts.sessions, ids, audit));

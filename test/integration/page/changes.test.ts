@@ -43,7 +43,7 @@ test("the owner sees every change, an installer no payment, and nobody else anyt
           (await ask(CHANGES + path, path ? { ids } : undefined, headers)).body.code,
           "PAGE_NO_SESSION",
         );
-    assert.is((await ask("/api/v1/changes", undefined, { cookie: "" })).body.code, "PAGE_LOOK_ONLY");
+    assert.is((await ask("/api/v1/changes", undefined, { cookie: "" })).body.code, "PAGE_HOME_ONLY");
     await world.signIn();
     assert.equal(await listOf(world), [prices]);
     assert.is((await ask(`${CHANGES}/dismiss`, { ids: [payment?.id] })).body.code, "CHANGE_NOT_REFUSED");

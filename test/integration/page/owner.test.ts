@@ -196,22 +196,37 @@ test("a read-only visitor can change nothing, and another website cannot use the
     }),
   ));
 
-test("the command's key reads the whole street unless it is for the own home, and the list says which", () =>
+test("a key reads only its own home unless it is for the whole street, and the list says which", () =>
   withPage({}, (world) =>
     withServer(world.directory, { head: 3 }, async () => {
       await claim(world, await owner(world, "code"));
       const balancesFor = async (...words: string[]) =>
         said(await world.ask("/api/v1/accounts", undefined, bearer(await owner(world, "key", ...words))));
       assert.equal(
-        [await balancesFor("audit"), await balancesFor("wall", "--home")],
+        [await balancesFor("audit", "--street"), await balancesFor("wall")],
         ["200", "403 PAGE_HOME_ONLY"],
       );
+      await world.ask(`${OWNER}/keys`, { name: "script" });
       assert.equal((await world.ask(OWNER)).body.keys, [
         { name: "audit", right: "look", scope: "street" },
         { name: "wall", right: "look", scope: "home" },
+        { name: "script", right: "look", scope: "home" },
       ]);
     }),
   ));
+
+test("the web UI refuses the name of a key that is in use, and the command records that it replaces one", () =>
+  withPage({}, async (world) => {
+    await claim(world, await owner(world, "code"));
+    const create = () => world.ask(`${OWNER}/keys`, { name: "wall" });
+    const first = bearer((await create()).body.newKey);
+    assert.is((await create()).body.code, "OWNER_KEY_NAME_TAKEN");
+    assert.is((await world.ask(NOW, undefined, first)).status, 200);
+
+    await owner(world, "key", "wall");
+    assert.is((await world.ask(NOW, undefined, first)).status, 401);
+    assert.match(await owner(world, "log"), /key-removed +wall/);
+  }));
 
 test("a route that the API has, but the table of audiences lacks, is served to nobody", () =>
   withTemporaryDirectory((directory) => {

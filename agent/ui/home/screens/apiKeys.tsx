@@ -9,6 +9,7 @@ import { Button, Form, Submit } from "../../shared/form.tsx";
 import { isolateName } from "../../shared/format.ts";
 import { Section } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
+import { t } from "../messages.ts";
 import { actAsOwner, faultOf } from "../owner.ts";
 
 export function ApiKeys({ action }: { readonly action: Action }): VNode {
@@ -21,7 +22,7 @@ export function ApiKeys({ action }: { readonly action: Action }): VNode {
     const name = fields.values.program.trim();
     if (name === "") return { text: texts.nameless };
     const answer = await actAsOwner("keys", { name, scope: readsStreet ? "street" : "home" });
-    if (answer.kind !== "done") return faultOf(answer);
+    if (answer.kind !== "done") return faultOf(answer, { ...t.refusals, OWNER_KEY_NAME_TAKEN: texts.taken });
 
     setNewKey(answer.value.newKey);
     setReadsStreet(false);

@@ -6,6 +6,8 @@ export const deApiKeys: typeof enApiKeys = {
   lead: "Mit einem API-Schlüssel kann eine Anwendung in Ihrem Netzwerk Ihre Daten und die Summen der Gemeinschaft lesen.",
   program: "Name der Anwendung",
   nameless: "Geben Sie einen Namen für die Anwendung ein.",
+  taken:
+    "Ein Schlüssel hat schon diesen Namen. Wählen Sie einen anderen, oder entfernen Sie zuerst jenen Schlüssel.",
   readsStreet: "Sie darf auch Verbrauch und Kontostand aller anderen Haushalte lesen",
   make: "API-Schlüssel erstellen",
   once: "Kopieren Sie den Schlüssel jetzt. Er wird nicht noch einmal angezeigt.",

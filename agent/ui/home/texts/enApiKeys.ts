@@ -5,6 +5,7 @@ export const enApiKeys = {
   lead: "An API key lets an application on your network read your data and the street’s totals.",
   program: "Application name",
   nameless: "Enter a name for the application.",
+  taken: "A key already has this name. Choose another name, or remove that key first.",
   readsStreet: "Also let it read the consumption and balances of all other homes",
   make: "Create API key",
   once: "Copy the key now. It will not be shown again.",

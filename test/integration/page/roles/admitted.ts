@@ -43,13 +43,16 @@ const ADMITTED: Readonly<Record<string, string>> = {
   "device change owner": `
     POST /api/v1/surplus/claim, POST /api/v1/surplus/withdraw`,
   "home look change owner": `
-    GET /api/v1/access, GET /api/v1/changes, GET /api/v1/charter, GET /api/v1/evidence, GET /api/v1/policy
+    GET /api/v1/access, GET /api/v1/charter, GET /api/v1/evidence, GET /api/v1/policy
     GET /api/v1/profile, GET /api/v1/records, GET /api/v1/status, GET /api/v1/votes`,
   "look change": `
     GET /api/v1/accounts, GET /api/v1/bids, GET /api/v1/blocks, GET /api/v1/blocks/{height}, GET /api/v1/grid
-    GET /api/v1/intervals/{height}, GET /api/v1/states/{height}, GET /api/v1/volumes/{height}`,
+    GET /api/v1/intervals/{height}, GET /api/v1/states/{height}, GET /api/v1/volumes/{height}
+    GET /api/v1/changes`,
+  change: `
+    POST /api/v1/changes/seen`,
   "change owner": `
-    POST /api/v1/ballot, POST /api/v1/bid, POST /api/v1/changes/seen, POST /api/v1/condition
+    POST /api/v1/ballot, POST /api/v1/bid, POST /api/v1/condition
     POST /api/v1/meters/swap, POST /api/v1/offer, POST /api/v1/prices, POST /api/v1/proposal
     POST /api/v1/records/desk, POST /api/v1/records/orders, POST /api/v1/surplus/consent
     POST /api/v1/region/consent, POST /api/v1/transactions, POST /api/v1/vote`,
