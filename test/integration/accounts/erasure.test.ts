@@ -106,7 +106,8 @@ test("the lists of a billed month and a correction of it do not bring an erased 
 
     await ok("community erase 2 --yes");
     await write("--out");
-    assert.equal([...new Set(named())], ["0002-bill", "all.html"]);
+    // The other member's issued bill has her name in the text of an adjustment.
+    assert.equal([...new Set(named())], ["0001-bill", "0002-bill", "all.html"]);
 
     rmSync(out, { recursive: true });
     await month("2025-10", "2025-11", 200);

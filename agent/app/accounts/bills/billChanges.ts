@@ -69,6 +69,7 @@ export function lineSums({ lines }: Pick<Figures, "lines">): readonly string[] {
 export function asCorrection(draft: Bill, { number, issuedMs, letter, figures, taxDetails }: Bill): Bill {
   // A recipient who has been erased must not return in the correction.
   const { name, address } = draft.letter.name + draft.letter.address === "" ? draft.letter : letter;
+  const adjustments = draft.figures.lines.flatMap(({ adjustment }) => adjustment ?? []);
   return {
     ...draft,
     corrects: number,
@@ -76,10 +77,22 @@ export function asCorrection(draft: Bill, { number, issuedMs, letter, figures, t
       issuedMs,
       name,
       address,
-      figures,
+      figures: { ...figures, lines: withTextsOf(adjustments, figures.lines) },
       ...(taxDetails && { taxDetails }),
     },
   };
+}
+
+/** Gives the lines of entered adjustments their present texts, from which an erasure may have removed a name. */
+export function withTextsOf(
+  adjustments: readonly { readonly number: number; readonly text: string }[],
+  lines: Figures["lines"],
+): Figures["lines"] {
+  return lines.map((line) => {
+    const { adjustment } = line;
+    const present = adjustments.find(({ number }) => number > 0 && number === adjustment?.number);
+    return adjustment && present ? { ...line, adjustment: { ...adjustment, text: present.text } } : line;
+  });
 }
 
 /** A bill that lists sales must state the seller's status and tax number. */

@@ -11,6 +11,7 @@ import { intervalIndex } from "../../../core/units.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import { dayOf, type Movement } from "../books/movement.ts";
 import { decisionLines } from "../doubts/statedDoubts.ts";
+import { withTextsOf } from "./billChanges.ts";
 import { nullIfLost } from "./billFiles.ts";
 import { chainBill } from "./chainBill.ts";
 import { adjustmentsToday, type BillInputs, chainOf, lackingLines, linesFor } from "./compareBill.ts";
@@ -146,7 +147,7 @@ function linesToSettle(
 /** A bill keeps its adjustments. Those that no bill shows go on the account's next one. */
 function adjustmentLines(part: Part, draft: Bill, { source, unbilled }: ChainPass): readonly Line[] {
   const { account, issued, kept } = part;
-  if (kept !== null) return adjustmentsToday(kept, source);
+  if (kept !== null) return withTextsOf(source.adjustments, adjustmentsToday(kept, source));
   if (issued === null && isFollowed(part, source)) return [];
 
   const own = [...unbilled].filter((adjustment) => adjustment.account === account);
