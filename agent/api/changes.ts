@@ -51,7 +51,7 @@ export const changesView = z.object({ schema: z.literal("edso.changes/1"), chang
 export type ChangesView = InferReadonly<typeof changesView>;
 
 /** Returns true if a gateway's status reports a refused change that nobody has dismissed. */
-export function hasRefusedChange({ notices = [] }: Pick<StatusView, "notices">): boolean {
+export function hasRefusedChange({ notices }: Pick<StatusView, "notices">): boolean {
   return notices.some(({ code }) => code === "CHANGE_REFUSED");
 }
 

@@ -14,7 +14,7 @@ export const meterView = z.object({
   serial: z
     .string()
     .optional()
-    .describe("The serial number, which follows reported swaps. Absent in older versions."),
+    .describe("The serial number, which follows reported swaps. Absent if it is not known."),
   series: z
     .int()
     .optional()

@@ -112,10 +112,7 @@ export const accessView = z.object({
   ),
   waiting: z.array(accessRequestView),
   inquiries: z.array(accessRequestView).describe("The Regulator's reads without a grant, newest first."),
-  ledgerInquiries: z
-    .array(inquiryView)
-    .optional()
-    .describe("The Regulator's inquiries on the ledger, newest first. Older releases omit this field."),
+  ledgerInquiries: z.array(inquiryView).describe("The Regulator's inquiries on the ledger, newest first."),
   audit: z
     .array(
       z.object({

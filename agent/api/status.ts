@@ -194,22 +194,13 @@ export const statusView = z.object({
     .nullable()
     .optional()
     .describe("How far this clock is ahead of the median of the neighbours' clocks."),
-  notices: z
-    .array(noticeView)
-    .optional()
-    .describe("Problems that need attention, most important first. Absent in older versions."),
-  neighbours: z.array(neighbourView).optional().describe("Absent in older versions."),
-  routes: routesView.optional().describe("Absent in older versions."),
+  notices: z.array(noticeView).describe("Problems that need attention, most important first."),
+  neighbours: z.array(neighbourView),
+  routes: routesView,
   confirmedBy: z
     .array(z.string())
-    .optional()
-    .describe(
-      "The voters that this gateway knows to have voted for the newest block. Absent in older versions.",
-    ),
-  homes: z
-    .array(homeReport)
-    .optional()
-    .describe("Every gateway, and each metering point that lacks a reading. Absent in older versions."),
+    .describe("The voters that this gateway knows to have voted for the newest block."),
+  homes: z.array(homeReport).describe("Every gateway, and each metering point that lacks a reading."),
   displayNames: z
     .record(z.string(), z.string())
     .optional()
@@ -221,7 +212,7 @@ export const statusView = z.object({
     .describe("The street's name as it was typed, or null if only its id is known."),
   admission: admissionView.optional().describe("Present while this home is accepted but not a member yet."),
   ownVote: ownVoteView.optional().describe("Absent if member voting is not enabled."),
-  surplus: surplusView.optional().describe("The surplus signal. Absent in older versions."),
+  surplus: surplusView.describe("The surplus signal."),
   region: regionView.optional().describe("The uploads to a regional service. Absent if none is configured."),
   uploads: uploadsView
     .optional()
@@ -246,7 +237,7 @@ export const statusView = z.object({
   hindrances: z
     .array(blockerView)
     .describe("Everything that stops the gateway from voting, most severe first. Empty for a voter."),
-  rules: protocolVersionView.optional().describe("The protocol version. Absent in the first release."),
+  rules: protocolVersionView.describe("The protocol version."),
   bft: z
     .boolean()
     .describe(
@@ -263,10 +254,7 @@ export const statusView = z.object({
   }),
   reach: z
     .array(reachView)
-    .optional()
-    .describe(
-      "Findings about connectivity with the other gateways, most important first. Absent in older versions.",
-    ),
+    .describe("Findings about connectivity with the other gateways, most important first."),
   ledger: z.object({
     height: z.int(),
     head: hash,

@@ -65,12 +65,12 @@ export const STATUS_METRICS: Readonly<Record<string, StatusMetric>> = {
   edso_notice: {
     help: "1 for each code among the notices of `edso status`.",
     labels: ["code"],
-    samples: ({ notices = [] }) => [...new Set(notices.map(({ code }) => code))].map((code) => [1, code]),
+    samples: ({ notices }) => [...new Set(notices.map(({ code }) => code))].map((code) => [1, code]),
   },
   edso_peers: {
     help: "Neighbours by state: connected directly, heard through other gateways, or away (offline).",
     labels: ["state"],
-    samples: ({ neighbours = [] }) =>
+    samples: ({ neighbours }) =>
       ["connected", "heard", "away"].map((state) => [
         neighbours.filter((one) => one.state === state).length,
         state,
@@ -125,30 +125,27 @@ export const STATUS_METRICS: Readonly<Record<string, StatusMetric>> = {
   edso_surplus_consent: {
     help: "1 for each choice of the surplus signal that the household has turned on.",
     labels: ["choice"],
-    samples: ({ surplus }) =>
-      surplus === undefined
-        ? []
-        : [
-            [Number(surplus.consent.claims), "claims"],
-            [Number(surplus.consent.sharesPower), "shares_power"],
-          ],
+    samples: ({ surplus }) => [
+      [Number(surplus.consent.claims), "claims"],
+      [Number(surplus.consent.sharesPower), "shares_power"],
+    ],
   },
   edso_surplus_no_grant: {
     help: "1 for the reason why the surplus signal gives this home no grant.",
     labels: ["reason"],
-    samples: ({ surplus }) => (surplus?.reason ? [[1, surplus.reason]] : []),
+    samples: ({ surplus }) => (surplus.reason ? [[1, surplus.reason]] : []),
   },
   edso_surplus_street_watts: single(
     "The street's surplus before any claiming device draws. Negative for a deficit.",
-    ({ surplus }) => surplus?.streetSpareW,
+    ({ surplus }) => surplus.streetSpareW,
   ),
   edso_surplus_grant_watts: single(
     "The power that this home's devices may draw.",
-    ({ surplus }) => surplus?.grantW,
+    ({ surplus }) => surplus.grantW,
   ),
   edso_surplus_notes_sent_total: single(
     "Notes sent since the surplus signal started.",
-    ({ surplus }) => surplus?.notesSent,
+    ({ surplus }) => surplus.notesSent,
   ),
   edso_region_up: single("1 if the last contact with the regional service succeeded.", ({ region }) =>
     region?.failure ? 0 : region?.lastContact ? 1 : null,

@@ -184,8 +184,7 @@ export const signView = z.object({
       impliedWh: z.number().optional(),
       says: z.string(),
     })
-    .optional()
-    .describe("The comparison of the counters with the power. Absent in older versions."),
+    .describe("The comparison of the counters with the power."),
   installation: z
     .array(
       z.object({
@@ -196,8 +195,7 @@ export const signView = z.object({
         fix: z.string(),
       }),
     )
-    .optional()
-    .describe("The findings about the installation. A fatal one fails the test. Absent in older versions."),
+    .describe("The findings about the installation. A fatal one fails the test."),
   code: z.string().nullable(),
   hint: z.string(),
   notes: z.array(z.string()),

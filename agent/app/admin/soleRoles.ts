@@ -28,7 +28,7 @@ export function soleRoles({ status, ledger }: RoleFacts, name: string, id: strin
   );
 
   const holds: readonly (readonly [SoleRole, boolean | undefined])[] = [
-    ["route", status.routes?.dependsOn.includes(name)],
+    ["route", status.routes.dependsOn.includes(name)],
     ["accounts", ledger?.state.treasurer?.gateway === id],
     ["prices", ledger !== null && publisherAt(ledger, status.now) === id],
     ["uploads", uploadsAlone],

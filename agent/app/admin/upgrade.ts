@@ -44,7 +44,7 @@ type Gateways = Pick<StatusView, "name" | "neighbours">;
 /** A version applies from the block after the one that schedules it. One more allows for a late reading. */
 export const UPGRADE_BLOCKS = 2;
 
-export function upgradeState(info: StreetInfoView, { name: self, neighbours = [] }: Gateways): UpgradeState {
+export function upgradeState(info: StreetInfoView, { name: self, neighbours }: Gateways): UpgradeState {
   const { inForce, coming, known } = info.rules;
   const toVersion = NEWEST_PROTOCOL_VERSION;
   if (inForce.edition >= toVersion) return { kind: "in-force" };

@@ -47,7 +47,7 @@ export async function reviewReplacement(
   ]);
   const home = gatewaysOf(next.roster).find((one) => one.name === name);
   if (home === undefined || name === status.name) throw new MeterChangeError("REPLACEMENT_NO_HOME");
-  const isOnline = status.neighbours?.some((one) => one.name === name && one.state !== "away") === true;
+  const isOnline = status.neighbours.some((one) => one.name === name && one.state !== "away");
   const { total, connected } = status.voters;
   const isLost = home.isVoter && !isOnline && total - 1 < status.voters.quorum;
   return {

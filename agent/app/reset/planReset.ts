@@ -79,7 +79,7 @@ export async function resetGateway<Prepared>(
 
 function obstacleOf(facts: ResetFacts, isMember: boolean): ResetObstacle | null {
   const { dataDirectory, ownsSettings, hasUnsavedKey, status } = facts;
-  const neighbours = status.neighbours ?? [];
+  const { neighbours } = status;
   if (keepsSiteAccounts(dataDirectory) || status.points !== undefined) return "site";
   if (!ownsSettings) return "settings-elsewhere";
   if (hasUnsavedKey) return "unsaved-key";

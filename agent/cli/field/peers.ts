@@ -12,8 +12,8 @@ import { type AgentFlags, findAgent, withAgentOptions } from "../shared/options/
 import { print } from "../shared/terminal/print.ts";
 import { NARROW_COLUMNS, textTable, wrapped } from "../shared/terminal/text.ts";
 
-/** An agent of an older release reports only the neighbour's part. */
-type Home = Partial<HomeReport> & Partial<NeighbourView> & { readonly name: string };
+/** This gateway and its metering points have no neighbour's part. */
+type Home = HomeReport & Partial<NeighbourView>;
 
 const HEADINGS = ["link", "last reading", "clock", "protocol", "votes"];
 const LINKS = { near: "LAN", far: "internet", relay: "relay" } as const;
@@ -65,14 +65,15 @@ export function peerLines(status: StatusView, columns = NARROW_COLUMNS): readonl
   return [votersText(status.voters), `  ${"home".padEnd(width)}  ${headings}`, ...lines];
 }
 
-function peersViewOf({ voters, neighbours = [], reach = [], homes = [], office }: StatusView): PeersView {
+function peersViewOf({ voters, neighbours, reach, homes, office }: StatusView): PeersView {
   return { schema: "edso.peers/1", voters, dso: office?.dsoName ?? null, neighbours, reach, homes };
 }
 
-function homesOf({ neighbours = [], homes }: StatusView): readonly Home[] {
-  const joined: readonly Home[] =
-    homes?.map((home) => ({ ...neighbours.find(({ name }) => name === home.gateway), ...home })) ??
-    neighbours;
+function homesOf({ neighbours, homes }: StatusView): readonly Home[] {
+  const joined: readonly Home[] = homes.map((home) => ({
+    ...neighbours.find(({ name }) => name === home.gateway),
+    ...home,
+  }));
   return joined.toSorted(
     (one, other) =>
       Number(isMarked(other)) - Number(isMarked(one)) ||

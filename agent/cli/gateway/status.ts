@@ -57,7 +57,7 @@ export function statusText(
     `  street       ${streetText(status)}, ${microgrid.mode}, chain ${microgrid.chainId}`,
     ...epochLines(status, hasColour),
     roleLine(status),
-    ...(status.rules === undefined ? [] : protocolVersionLines(status.rules, hasColour)),
+    ...protocolVersionLines(status.rules, hasColour),
     ...officeLines(status),
     `  ledger       height ${ledger.height}, head ${ledger.head}, ${last}`,
     ...(ledger.base === 0
@@ -127,7 +127,7 @@ function mainFacts(status: StatusView, hasColour: boolean): readonly (readonly s
     epochLines(status, hasColour),
     [roleLine(status)],
     status.office === null ? [] : [dsoLine(status.office.dsoName, status)],
-    rules === undefined ? [] : protocolVersionLines(rules, hasColour),
+    protocolVersionLines(rules, hasColour),
     [`  ledger       height ${ledger.height}`, ...syncLines(status, hasColour)],
     status.admission ? [] : [votersLine(status)],
     [clockLine(status)],
@@ -135,7 +135,7 @@ function mainFacts(status: StatusView, hasColour: boolean): readonly (readonly s
     all.length > MAX_METERS_SHOWN ? [`  meters       ${counts.join(", ")}`] : indented(meterLines(status)),
     curtailmentLines(status, hasColour),
     (status.dispatchables ?? []).map(dispatchableLine),
-    status.surplus?.reason === "off" ? [] : surplusLines(status.surplus),
+    status.surplus.reason === "off" ? [] : surplusLines(status.surplus),
     boostRelayLines(status.boostRelay),
     regionLines(status.region).slice(0, 1),
     ...consequences,
@@ -198,7 +198,7 @@ function officeLines({ office }: StatusView): readonly string[] {
   ];
 }
 
-function offlineLines({ neighbours = [], displayNames }: StatusView): readonly string[] {
+function offlineLines({ neighbours, displayNames }: StatusView): readonly string[] {
   const offline = neighbours.filter(({ state }) => state === "away");
   const lines = offline.slice(0, MAX_OFFLINE_SHOWN).map(({ name, addresses }) => {
     const sought = addresses.length === 0 ? "no known address" : `last address ${addresses.join(", ")}`;
@@ -209,7 +209,7 @@ function offlineLines({ neighbours = [], displayNames }: StatusView): readonly s
     : lines;
 }
 
-function reachLines({ reach = [] }: StatusView): readonly string[] {
+function reachLines({ reach }: StatusView): readonly string[] {
   return reach.map(({ says }, index) => `  ${index === 0 ? "network" : "       "}      ${says}`);
 }
 
@@ -249,7 +249,7 @@ function bftLines({ bft, voters }: StatusView, hasColour: boolean): readonly str
 
 export function meterLines({ meters: own, points = [], notices }: StatusView): readonly string[] {
   const meters = [...own, ...points.map((meter) => ({ ...meter, role: meter.point }))];
-  const areComing = notices?.some(({ code }) => code === "POINTS_WAITING");
+  const areComing = notices.some(({ code }) => code === "POINTS_WAITING");
   if (meters.length === 0)
     return [`meters       ${areComing ? "not read until they are on the ledger" : "none"}`];
   const rows = meters.map((meter) => [

@@ -32,9 +32,8 @@ const RELAY_WAITS: Readonly<Record<NonNullable<BoostRelayView["waitsFor"]>, stri
 };
 const INDENT = " ".repeat(15);
 
-/** Returns the lines of `edso status`. There are none for an older agent. */
-export function surplusLines(view: SurplusView | undefined): readonly string[] {
-  if (view === undefined) return [];
+/** Returns the lines of `edso status`. */
+export function surplusLines(view: SurplusView): readonly string[] {
   if (view.reason === "off") return ["  surplus      off"];
   return [
     `  surplus      ${consentText(view)}; ${grantText(view)}`,

@@ -18,7 +18,7 @@ export function inquiriesCommand(dependencies: CliDependencies): Command {
   ).action(async (flags: ReaderFlags) => {
     const isHousehold = (flags.keys ?? flags.genesis ?? flags.via ?? flags.relay) === undefined;
     const inquiries = isHousehold
-      ? ((await agentOf(flags, dependencies).access()).ledgerInquiries ?? [])
+      ? (await agentOf(flags, dependencies).access()).ledgerInquiries
       : await inquiriesOfStreet(flags, dependencies);
     print(flags, dependencies, { schema: "edso.inquiries/1", inquiries }, () =>
       inquiriesText(inquiries, isHousehold),

@@ -83,7 +83,7 @@ function publisherOf(wanted: string, { charter }: Signing, status: StatusView): 
   // The metering points of a site are members too, but they cannot sign prices.
   const gateways = charter.members.filter(
     ({ name, address }) =>
-      status.address.startsWith(`${address}.`) || status.neighbours?.some((one) => one.name === name),
+      status.address.startsWith(`${address}.`) || status.neighbours.some((one) => one.name === name),
   );
   const found = gateways.find(({ name, address }) => wanted === name || wanted.split(".")[0] === address);
   if (found !== undefined) return found.address as MemberId;

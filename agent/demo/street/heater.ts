@@ -21,7 +21,7 @@ export function heaterLine({
   boostRelay,
   surplus,
 }: Pick<StatusView, "name" | "boostRelay" | "surplus">): string {
-  if (boostRelay === undefined || surplus === undefined) return "";
+  if (boostRelay === undefined) return "";
   return `  heater  the ${boostRelay.ratedW} W water heater of ${name} ${stateText(boostRelay)}; ${streetText(surplus)}\n`;
 }
 

@@ -48,10 +48,21 @@ export type StatusFacts = {
   readonly refusals: Refusals;
 };
 
+/** The fields that describe the other gateways. */
+type StreetField =
+  | "voters"
+  | "settlement"
+  | "sync"
+  | "neighbours"
+  | "routes"
+  | "reach"
+  | "confirmedBy"
+  | "homes";
+
 /** Returns the fields that describe the gateway itself and its ledger. */
 export function statusView(
   facts: StatusFacts,
-): Omit<StatusView, "voters" | "settlement" | "sync" | "meters" | "health"> {
+): Omit<StatusView, StreetField | "meters" | "health" | "notices" | "surplus"> {
   const { self, state, progress, clock, transport } = facts;
   const context = contextOfNext(facts.context, state);
   const total = context.voters.voters.length;

@@ -150,8 +150,8 @@ async function readStreet(modules: PageModules) {
     waiting,
     households: (await isStreet(source, context)) ? await readHouseholds(source, context, state) : [],
     joining: joining?.homes ?? [],
-    neighbours: status.neighbours ?? [],
-    reports: status.homes ?? [],
+    neighbours: status.neighbours,
+    reports: status.homes,
   };
   const frame = {
     self: status.name,

@@ -162,7 +162,7 @@ function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
     ...(status.admission && { admission: status.admission }),
     ...(status.ownVote && { ownVote: status.ownVote }),
     orders: curtailment.orders,
-    ...(status.surplus && { surplus: status.surplus }),
+    surplus: status.surplus,
     ...(status.boostRelay && { boostRelay: status.boostRelay }),
     ...(status.uploads && { uploads: status.uploads }),
     ...termsOf(status, money),
@@ -175,10 +175,8 @@ function agreementOf({ office, ledger, neighbours, confirmedBy }: StatusView) {
   const isJustElected = isDsoReplacement && office.sinceHeight === ledger.height;
   return {
     dso: office?.dsoName ?? null,
-    ...(neighbours && {
-      neighbours: neighbours.map(({ name, state }) => ({ name, isOnline: state !== "away" })),
-    }),
-    ...(confirmedBy && { confirmedBy }),
+    neighbours: neighbours.map(({ name, state }) => ({ name, isOnline: state !== "away" })),
+    confirmedBy,
     ...(isDsoReplacement && { isDsoReplacement }),
     ...(isJustElected && { recallVotes: office.mandate.signedBy.length }),
   };

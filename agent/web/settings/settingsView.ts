@@ -46,9 +46,9 @@ export async function settingsView(
     return {
       connections: readConnections({ file, ports: await bench.ports() }, settings),
       agent: status && {
-        mayClaim: status.surplus?.consent.claims === true,
+        mayClaim: status.surplus.consent.claims,
         boostRelay: status.boostRelay ?? null,
-        neighbours: (status.neighbours ?? []).map(({ name }) => name),
+        neighbours: status.neighbours.map(({ name }) => name),
         displayNames: status.displayNames ?? {},
       },
       isUnregistered: tariff?.sharing === "unregistered",

@@ -61,8 +61,8 @@ export function checkRegion(status: StatusView | null): readonly Finding[] {
 /** Counts the voters, and looks for the reason why each offline neighbour is offline. */
 export async function checkPeers(status: StatusView, machine: Machine): Promise<readonly Finding[]> {
   const lost = status.health.faults.flatMap(({ code, subject }) => (code === "PEER_OFFLINE" ? subject : []));
-  const offline = (status.neighbours ?? []).filter(({ name }) => lost.includes(name));
-  const isSpread = status.routes?.spansNetworks === true;
+  const offline = status.neighbours.filter(({ name }) => lost.includes(name));
+  const isSpread = status.routes.spansNetworks;
   const probes = offline.slice(0, MAX_PROBED).map((one) => probeOfflineNeighbour(one, isSpread, machine));
   const more = offline.length - MAX_PROBED;
   return [

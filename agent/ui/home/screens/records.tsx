@@ -92,7 +92,7 @@ function Grants({ terms, records, stores, grants, onOrder }: OrderProps): VNode 
 }
 
 function AccessLog(props: AccessView & { readonly status: LastEvent }): VNode {
-  const { inquiries, ledgerInquiries = [], audit, status } = props;
+  const { inquiries, ledgerInquiries, audit, status } = props;
   const texts = laterTexts.records;
   const own = status.home?.name;
   const ago = (atSeconds: number) => age(status.nowMs / 1_000 - atSeconds);
