@@ -86,7 +86,7 @@ export function asCorrection(draft: Bill, { number, issuedMs, letter, figures, t
 /** Gives the lines of entered adjustments their present texts, from which an erasure may have removed a name. */
 export function withTextsOf(
   adjustments: readonly { readonly number: number; readonly text: string }[],
-  lines: Figures["lines"],
+  lines: Readonly<Figures["lines"]>,
 ): Figures["lines"] {
   return lines.map((line) => {
     const { adjustment } = line;

@@ -64,7 +64,7 @@ function agentOf({ info = {}, changes = [], deployed = [], now = 1_000 } = {}) {
     charter: async () => ({ ...INFO, ...info }),
     changes: async () => ({ changes }),
     tariff: async () => ({ intervalMs: 900_000, nextInterval: now, policies }),
-    status: async () => ({ now: new Date(now * 900_000).toISOString() }),
+    status: async () => ({ now: new Date(now * 900_000).toISOString(), notices: [] }),
     submit: async (file) => receive(file),
     submitChanges: async ({ transactions, replaces }) => {
       requests.push(replaces);

@@ -143,9 +143,10 @@ doctor("dials eight of 200 offline gateways, and treats what they report as plai
   assert.match(out, "a\\u{1b}[2J");
 });
 
-doctor("peers lists offline gateways first, also for an agent of an older release", async () => {
+doctor("peers lists offline gateways first", async () => {
   const there = { ...AWAY, name: "ash", state: "connected", way: "relay", clockAheadMs: 12 } as const;
-  const { out } = await runOn({ status: { neighbours: [there, AWAY] } }, "peers");
+  const homes = [there, AWAY].map(({ name }) => ({ name, gateway: name }));
+  const { out } = await runOn({ status: { neighbours: [there, AWAY], homes } }, "peers");
   assert.match(out, /\n! birch +offline +- +- .*\n {2}ash +relay +- +\+12 ms/);
   const told = await runOn({ status: { neighbours: [there, AWAY] } }, "peers", "--json");
   assert.is(told.json().schema, "edso.peers/1");

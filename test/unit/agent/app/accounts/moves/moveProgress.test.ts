@@ -25,7 +25,7 @@ const household = (account, name, member, more = {}) => ({
 const former = (account, name, more = {}) =>
   household(account, name, `key of ${account}`, { to: 20, hasLeft: true, ...more });
 const PRESENT = household("0005", home.name, home.id);
-const STATUS = { name: neighbour.name, now: "2027-03-01T12:00:00.000Z" };
+const STATUS = { name: neighbour.name, now: "2027-03-01T12:00:00.000Z", routes: { dependsOn: [] } };
 
 function streetWith({ state = {}, treasurer = null, ...more } = {}) {
   const agent = { treasurer: async () => ({ self: "this gateway", treasurer }) };
