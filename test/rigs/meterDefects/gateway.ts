@@ -1,5 +1,6 @@
 /** The product's metering, checks and faults for one planned home, on a fake clock. */
 import type { CounterMismatch } from "../../../agent/core/metering/counterMismatch.ts";
+import { type MismatchPeriod, periodsToReport } from "../../../agent/core/metering/mismatchPeriods.ts";
 import {
   counterFaults,
   misplacedFault,
@@ -39,6 +40,8 @@ const START_MS = FIRST_INTERVAL * QUARTER_MS;
 export class Gateway {
   readonly clock = new FakeClock(START_MS - 20_000);
   readonly ledger: HomeLedger;
+  /** The periods of the gateway's newest mismatch report. */
+  reported: readonly MismatchPeriod[] = [];
   readonly #plan: Plan;
   #files = new Map<string, Uint8Array>();
   #run: Run | null = null;
@@ -57,6 +60,11 @@ export class Gateway {
 
   mismatches(): readonly CounterMismatch[] {
     return this.#run?.mismatches() ?? [];
+  }
+
+  report(): void {
+    const time = { nowMs: this.clock.nowMs(), intervalMs: QUARTER_MS };
+    if (this.#run) this.reported = periodsToReport(this.mismatches(), this.reported, time);
   }
 
   async switchOn(): Promise<void> {

@@ -1,8 +1,10 @@
-/** Runs a planned home, and compares its ledger and its faults with the true energy. */
+/** Runs a planned home, and compares its ledger, its faults and its bill with the true energy. */
 import { MINUTES_PER_DAY } from "../../../drivers/simulator/curve.ts";
 import { QUARTER_MS } from "../../support/base/quarterMs.ts";
+import { type PlannedBill, planBill } from "./bill.ts";
 import { DEFECTS } from "./defects.ts";
 import { type Alarm, Gateway } from "./gateway.ts";
+import { CENTS_PER_KWH } from "./ledger.ts";
 import { roundingWh, unnamedLimitWh, wrongPowerWh } from "./limits.ts";
 import { FIRST_MINUTE, type Plan, type PlannedMeter } from "./plan.ts";
 
@@ -16,7 +18,11 @@ export type Outcome = {
   readonly named: number;
   /** The largest difference for which no fault names any energy. */
   readonly unnamedWh: number;
+  readonly bill: JudgedBill;
 };
+
+/** `wrongCents` is positive if the household pays too much. */
+type JudgedBill = PlannedBill & { readonly wrongCents: number; readonly limitCents: number };
 
 /** An alarm with the minutes at which it says that it began and at which it appeared. */
 type Seen = Alarm & { readonly since: number; readonly at: number };
@@ -24,6 +30,7 @@ type Seen = Alarm & { readonly since: number; readonly at: number };
 /** The import or the export of a home. All differences are positive if too much was counted. */
 type Difference = {
   readonly name: string;
+  readonly trueWh: number;
   readonly ledgerWh: number;
   /** The counter's own error. The ledger's can be smaller, because it pays nothing above the rating. */
   readonly counterWh: number;
@@ -33,6 +40,8 @@ type Difference = {
 
 /** The energy that the faults name is an estimate, and may be wrong by this factor. */
 const ESTIMATE = 2;
+/** A doubt about less than this makes no bill wait. */
+const SMALL_CENTS = 100;
 
 export async function runHome(plan: Plan): Promise<Outcome> {
   const gateway = new Gateway(plan);
@@ -45,9 +54,11 @@ export async function runHome(plan: Plan): Promise<Outcome> {
     await (stop ? gateway.switchOff(stop.isPowerCut) : gateway.switchOn());
     await gateway.clock.advance(QUARTER_MS);
     gateway.ledger.closeInterval();
+    gateway.report();
     for (const alarm of gateway.alarms()) if (!isRightNote(alarm, plan, gateway)) note(seen, alarm, now);
   }
   const differences = differencesOf(plan, gateway);
+  const bill = judgeBill(await planBill(gateway), differences);
   await gateway.switchOff(false);
 
   const alarms = [...seen.values()];
@@ -60,13 +71,38 @@ export async function runHome(plan: Plan): Promise<Outcome> {
       ...wrong.map(({ at, says }) => `false alarm in hour ${at / 60}: ${says}`),
       ...differences.filter((one) => !isAccountedFor(one, plan)).map(differenceText),
       ...settlementFailures(plan, gateway, differences),
+      ...billFailures(plan, bill),
     ],
     falseAlarms: wrong.length,
     noticedHours: alarms[0] ? (alarms[0].at - firstDefect) / 60 : null,
     due: due.length,
     named: due.filter(isNamed).length,
     unnamedWh: Math.max(0, ...unnamed.map(({ ledgerWh }) => Math.abs(ledgerWh))),
+    bill,
   };
+}
+
+function judgeBill(bill: PlannedBill, differences: readonly Difference[]): JudgedBill {
+  const centsOf = (energyWh: number) => (energyWh * CENTS_PER_KWH) / 1_000;
+  const trueWh = sum(differences.map(({ name, trueWh }) => (name === "export" ? -trueWh : trueWh)));
+  const limitWh = sum(differences.map((one) => one.limitWh));
+  return {
+    ...bill,
+    wrongCents: Math.round(bill.cents - centsOf(trueWh)),
+    limitCents: Math.ceil(centsOf(limitWh)) + SMALL_CENTS * bill.smallDoubts,
+  };
+}
+
+/** A bill that is issued must be right within the limit, and that of a home without a harmful defect must be issued. */
+function billFailures({ meters }: Plan, { waitsFor, wrongCents, limitCents }: JudgedBill): readonly string[] {
+  const isSound = meters.every(({ defects }) =>
+    defects.every(({ name }) => DEFECTS[name].costs === "nothing"),
+  );
+  if (waitsFor.length > 0)
+    return isSound ? [`the bill of a sound home waits for ${waitsFor.join(", ")}`] : [];
+  return Math.abs(wrongCents) > limitCents
+    ? [`a bill is issued that is off by ${wrongCents} cents (limit ${limitCents})`]
+    : [];
 }
 
 function note(seen: Map<string, Seen>, alarm: Alarm, now: number): void {
@@ -158,6 +194,7 @@ function differencesOf(plan: Plan, gateway: Gateway): readonly Difference[] {
     const trueWh = sum(meters.map((one) => advanceWh(one.trueWh[counter]!)));
     return {
       name: counter === 0 ? "import" : "export",
+      trueWh,
       ledgerWh: (counter === 0 ? consumed : generated) - trueWh,
       counterWh: sum(meters.map((one) => advanceWh(one.shown.counters[counter]!))) - trueWh,
       namedWh:
@@ -167,6 +204,7 @@ function differencesOf(plan: Plan, gateway: Gateway): readonly Difference[] {
   }) as [Difference, Difference];
   const net = {
     name: "net import",
+    trueWh: imported.trueWh - exported.trueWh,
     ledgerWh: imported.ledgerWh - exported.ledgerWh,
     counterWh: imported.counterWh - exported.counterWh,
     namedWh: imported.namedWh - exported.namedWh,

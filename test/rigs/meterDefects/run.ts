@@ -1,6 +1,7 @@
 /**
  * Meters homes with imperfect devices: `npm run rig -- meter-defects`. A fault must name each difference
- * above the manual's threshold and uncertainty. A sound meter must raise no alarm.
+ * above the manual's threshold and uncertainty. A bill with such a difference must wait. A sound meter must raise no
+ * alarm, and its bill must not wait.
  */
 import { drawnSeed, parseFlags, runRig, type Totals, valueFlag, whole } from "../rig.ts";
 import { DEFECTS } from "./defects.ts";
@@ -35,6 +36,7 @@ async function run({ seed, homes, days }: Options): Promise<Totals> {
     const outcome = await runHome(plan);
     const [first, second] = plan.meters.flatMap(({ defects }) => defects);
     byKind.get(second ? "several" : (first?.name ?? "none"))?.push(outcome);
+    console.log(billText(plan.seed, outcome));
     if (outcome.failures.length > 0)
       console.log([`FAIL ${planText(plan)}`, ...outcome.failures].join("\n  "));
   }
@@ -43,8 +45,22 @@ async function run({ seed, homes, days }: Options): Promise<Totals> {
   const all = [...byKind.values()].flat();
   console.log(summary("all", all));
   console.log(`${all.reduce((sum, one) => sum + one.falseAlarms, 0)} false alarms`);
+  console.log(billsSummary(all));
   const failed = all.filter(({ failures }) => failures.length > 0).length;
   return { passed: homes - failed, failed, what: "homes" };
+}
+
+function billText(seed: number, { bill }: Outcome): string {
+  const { waitsFor, wrongCents, limitCents } = bill;
+  const fate =
+    waitsFor.length > 0 ? `waits for ${waitsFor.join(", ")}, and with the proposals` : "is issued, and";
+  return `seed ${seed}: the bill ${fate} is off by ${wrongCents} cents (limit ${limitCents})`;
+}
+
+function billsSummary(outcomes: readonly Outcome[]): string {
+  const issued = outcomes.map(({ bill }) => bill).filter(({ waitsFor }) => waitsFor.length === 0);
+  const largest = Math.max(0, ...issued.map(({ wrongCents }) => Math.abs(wrongCents)));
+  return `${outcomes.length - issued.length} bills wait, and the ${issued.length} others are off by at most ${largest} cents`;
 }
 
 /** Counts the differences that were due to be named and those that were, and gives the largest without a fault. */
