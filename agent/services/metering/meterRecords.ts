@@ -152,6 +152,8 @@ export class MeterRecords {
       else continue;
       this.#hasUnwritten = true;
       isDue ||= stateOf(before) !== stateOf(record) || isSwapped || finding?.isNewBase === true;
+      // After a power cut, a record from before a step back of the clock would leave too little time for the energy.
+      isDue ||= (observed?.at ?? Infinity) < (before?.observed.at ?? 0);
       if (!decidesPosition(role, meters)) continue;
       if (record && reset) this.#addLoss(record, reset, record.observed.at);
       else if (before)
