@@ -7,6 +7,7 @@ import type { MeterRole } from "../membership/enrolment.ts";
 import { DAY_MS } from "../units.ts";
 import { type CounterMismatch, type EnergyFlows, isAmount } from "./counterMismatch.ts";
 import { addFlows } from "./counterSpan.ts";
+import type { Registers } from "./energy.ts";
 import type { BoundarySample } from "./intervalContent.ts";
 import {
   hasMissed,
@@ -42,6 +43,8 @@ export type MeterFinding = {
   /** Set if the meter starts a new baseline. */
   readonly reset: MissedEnergy | null;
   readonly baseline?: GeneratorBaseline | undefined;
+  /** Its last reported registers, if the consumption meters are read again after a gap. */
+  readonly beforeGap?: Registers | undefined;
 };
 
 /** A loss is a fault for this long, and a further loss of the same meter in that time is added to it. */
@@ -151,6 +154,16 @@ export function generatorBaseline(
 
   const since = Math.min(before.at, known[place]?.at ?? before.at);
   return { since, until: after.at, oldWh: Number(before.registers[0]), newWh: Number(after.registers[0]) };
+}
+
+/** A catch-up reading states no energy for a generator that has started a baseline within its gap. */
+export function lossSinceBaseline(
+  baseline: GeneratorBaseline | undefined,
+  { observed, beforeGap }: MeterFinding,
+): MissedEnergy | null {
+  if (baseline === undefined || baseline.oldWh !== Number(beforeGap?.[0])) return null;
+  const exportWh = (observed?.registers[0]?.acceptedWh ?? 0) - baseline.newWh;
+  return exportWh > 0 ? { since: baseline.until, energy: { importWh: 0, exportWh } } : null;
 }
 
 function endsAll({ isNewBase, sample }: StatedBoundary): boolean {

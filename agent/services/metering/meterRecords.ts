@@ -16,6 +16,7 @@ import {
   type GeneratorBaseline,
   joinedLosses,
   lossAfterStandstill,
+  lossSinceBaseline,
   type MeterFinding,
   type MissedEnergy,
   NO_FLOWS,
@@ -158,6 +159,7 @@ export class MeterRecords {
       if (record && reset) this.#addLoss(record, reset, record.observed.at);
       else if (before)
         this.#addLoss(before, this.#lossOf(before, record, isSwapped), (record ?? before).observed.at);
+      if (record && finding) this.#addLoss(record, lossSinceBaseline(baseline, finding), record.observed.at);
     }
     if (isDue || this.#losses !== lossesBefore || this.#excesses !== excessesBefore) await this.#write();
   }

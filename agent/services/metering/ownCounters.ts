@@ -131,6 +131,7 @@ export class OwnCounters {
     });
     const resets = newBases.flatMap(({ place, isReset }) => (isReset ? place : []));
 
+    const beforeGap = endsGap(known, sample, boundary) ? this.#reported() : [];
     const reset = { known, reported: resets.length > 0 ? this.#reported() : [], read, stated };
     const findings = counters.map((counter, place) => ({
       observed: counter?.observed,
@@ -139,6 +140,7 @@ export class OwnCounters {
       limits: { ratedWh: terms.ratedWh, isSolar: this.#facts.solar?.includes(place) === true },
       reset: resets.includes(place) ? lossAtReset(place, reset, terms) : null,
       baseline: resets.includes(place) ? generatorBaseline(place, reset) : undefined,
+      beforeGap: beforeGap[place]?.registers,
     }));
 
     // The counters change last, because the findings compare the old ones with the new.
@@ -285,6 +287,15 @@ export function catchUpTerms(genesis: GenesisBody, state: LedgerState, member: R
   if (!isInForce("meterArrangements", genesis, state)) return null;
   const policy = policyInForce(genesis, state, state.nextInterval);
   return { believedWh: connectionBounds(genesis, policy, member).believed };
+}
+
+/** Returns true if all consumption meters are read at a boundary, and one of them was not at the previous one. */
+function endsGap(known: Counters, sample: readonly BoundaryMeter[], boundary: number): boolean {
+  const places = [...sample.keys()].filter((place) => sample[place]?.role === "consumption");
+  return (
+    places.every((place) => sample[place]?.kind === "sampled") &&
+    places.some((place) => (known[place]?.at ?? boundary) < boundary - 1)
+  );
 }
 
 /** No reading has the registers of a meter that has stood still since its first sample, but its observations do. */

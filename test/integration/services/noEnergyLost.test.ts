@@ -266,6 +266,23 @@ clock("to a time before the ledger withdraws no reading of an outage", async () 
 
 const swap = suite("a swap that is reported late");
 
+swap("names the generation of a whole gap in which the generator has started a baseline", async () => {
+  const home = await Home.start();
+  home.gateway.consumption.fail("DRIVER_TIMEOUT");
+  await home.pass(2);
+  await home.replace("generation", 0);
+  await home.pass(9);
+  home.gateway.consumption.fail(null);
+  await home.pass(3);
+
+  const { counterMismatches = [] } = await home.gateway.agent.status();
+  assert.equal(
+    counterMismatches.map(({ implied }) => implied.exportWh),
+    [12 * 200],
+  );
+  await home.assertSettled(3, 12 * 200);
+});
+
 swap("settles the time in which the new meter had the wrong serial number", async () => {
   const home = await Home.start();
   await home.pass(1);
