@@ -1,5 +1,5 @@
 /**
- * Finds the gaps that the ledger has given up. No state records them, so they are the times between an owner's settled
+ * Finds the gaps that the ledger has given up. No state records them as such, so they are the times between an owner's settled
  * readings that are no longer open.
  *
  * @source docs/reference/doubts.md, "Causes"
@@ -32,13 +32,20 @@ export type SettledRuns = {
 /** `start` and `end` are empty if the registers are not known. */
 type Gap = Span & Pick<Run, "start" | "end">;
 
+/** A counter that has advanced by more than this multiple of its mean is taken to have jumped. */
+const JUMP_FACTOR = 10n;
+
 /** Returns the times after an owner's first reading that are neither settled nor open. */
 export function unsettledGaps(
   { ledger }: LedgerSearch,
   { owner, runs, expectedTo }: SettledRuns,
 ): readonly Gap[] {
+  // The state keeps a gap next to a reset, but no catch-up reading can settle it without the registers at both ends.
   const open = [...owner.keys]
     .flatMap((key) => ledger.head.members.get(key)?.coverage.gaps ?? [])
+    .filter(
+      ({ to, before, after }) => to + 1 === ledger.head.nextInterval || (before !== null && after !== null),
+    )
     .map(({ from, to }) => asPeriod({ from, to: to + 1 }));
 
   const gaps: Gap[] = [];
@@ -68,7 +75,7 @@ export async function findUnsettledGaps(
 ): Promise<void> {
   for (const gap of unsettledGaps(search, settled).filter(({ to }) => to > since)) {
     if (isPaidToOwnSupplier(search, gap)) continue;
-    const total = netImportOf(settled.roles, gap) ?? usualImport(settled, gap);
+    const total = netImportIn(settled, gap);
 
     for (const { part, ...time } of await unstatedTimes(search, settled.owner, "unsettled-gap", gap)) {
       const wh = total === null ? null : (total * BigInt(time.to - time.from)) / BigInt(gap.to - gap.from);
@@ -92,24 +99,30 @@ function isPaidToOwnSupplier(search: LedgerSearch, { from }: Span): boolean {
   return supplierPayerUnder(context.genesis, head, policyIn(search, from) ?? null) === "homes";
 }
 
-/** Returns the import less the export between two sets of registers, or null unless they are known and none has fallen. */
-function netImportOf(roles: readonly MeterRole[], { start, end }: Pick<Run, "start" | "end">): bigint | null {
+/**
+ * Returns a gap's import less its export. The counters give it unless one has fallen or jumped, as at a reset. Otherwise
+ * it is estimated from the mean of the settled time.
+ */
+function netImportIn({ roles, runs }: SettledRuns, gap: Gap): bigint | null {
   // A grid meter already shows the effect of the home's other meters.
   const other = roles.includes("grid") ? 0n : 1n;
   const signs = roles.flatMap((role) =>
     role === "grid" ? [1n, -1n] : role === "consumption" ? other : -other,
   );
-  if (signs.length === 0 || start.length !== signs.length || end.length !== signs.length) return null;
+  const counters = [...signs.entries()].filter(([, sign]) => sign !== 0n);
+  const advanceOf = ({ start, end }: Gap, at: number) => (end[at] ?? 0n) - (start[at] ?? 0n);
+  const hasRisen = (one: Gap) =>
+    [one.start, one.end].every(({ length }) => length > 0 && length === signs.length) &&
+    counters.every(([at]) => advanceOf(one, at) >= 0n);
 
-  const advances = signs.map((sign, at) => ({ sign, wh: (end[at] ?? 0n) - (start[at] ?? 0n) }));
-  if (advances.some(({ sign, wh }) => sign !== 0n && wh < 0n)) return null;
-  return totalOf(advances, ({ sign, wh }) => sign * wh);
-}
-
-/** Estimates a gap from the mean of the settled time. */
-function usualImport({ roles, runs }: SettledRuns, gap: Span): bigint | null {
-  const known = runs.filter((run) => netImportOf(roles, run) !== null);
+  const known = runs.filter(hasRisen);
   const length = totalOf(known, ({ from, to }) => BigInt(to - from));
-  if (length === 0n) return null;
-  return (totalOf(known, (run) => netImportOf(roles, run) ?? 0n) * BigInt(gap.to - gap.from)) / length;
+  const usualOf = (at: number) =>
+    (totalOf(known, (run) => advanceOf(run, at)) * BigInt(gap.to - gap.from)) / length;
+
+  const isCounted =
+    hasRisen(gap) &&
+    (length === 0n || counters.every(([at]) => advanceOf(gap, at) <= JUMP_FACTOR * usualOf(at)));
+  if (!isCounted && length === 0n) return null;
+  return totalOf(counters, ([at, sign]) => sign * (isCounted ? advanceOf(gap, at) : usualOf(at)));
 }

@@ -246,6 +246,18 @@ withStreet(
   },
 );
 
+for (const side of ["before", "after"])
+  withStreet(
+    `a gap with a reset ${side} it is doubted at once, and a jump of its counter is not proposed`,
+    { blocks: AROUND_GAP.with(3, counted(3, 4, 47_000n, 48_000n)) },
+    async ({ run }) => {
+      const gaps = [{ ...OPEN_GAP.coverage.gaps[0], [side]: null }];
+      const members = new Map([[OAK, { ...OPEN_GAP, coverage: { gaps } }]]);
+      const head = { members, policies: [{ policy: policyFrom(1) }] };
+      assert.equal((await run(1, 5, {}, { head })).bills[0].doubts[0].wh, 1_000);
+    },
+  );
+
 withStreet(
   "a gap that is settled after the period is not doubted",
   { blocks: [...AROUND_GAP, counted(2, 3, 1_000n, 11_000n)] },
