@@ -3,7 +3,6 @@ import {
   createGatewayFiles,
   DEFAULT_AREA,
   DEFAULT_LISTEN,
-  DEFAULT_RATING_W,
   DEFAULT_STREET_NAME,
   type NewGateway,
   type NewLine,
@@ -40,7 +39,7 @@ export function wantedHousehold(asked: HouseholdRequest, scanner: Scanned): NewG
     microgridId: DEFAULT_STREET_NAME,
     lines: linesOf(placed).map((line) => ({ ...line, key: scanner.acceptedKey(line.port) })),
     listen: [DEFAULT_LISTEN],
-    connectionRatingW: asked.connectionW ?? DEFAULT_RATING_W,
+    connectionRatingW: asked.connectionW,
     openPort: asked.openPort,
     area: DEFAULT_AREA,
   };

@@ -13,6 +13,7 @@ import {
   DEFAULT_LISTEN,
   DEFAULT_RATING_W,
   DEFAULT_STREET_NAME,
+  FEED_IN_RATING_W,
   type GatewayPlan,
   type NewGateway,
   type NewLine,
@@ -39,7 +40,7 @@ type InitFlags = {
   readonly data: string;
   readonly lineOptions: readonly LineOption[];
   readonly telegramLine?: string;
-  readonly ratingWatts: string;
+  readonly ratingWatts?: string;
   readonly area: string;
   readonly listen?: readonly string[];
   readonly address?: readonly string[];
@@ -62,8 +63,7 @@ export function initCommand(dependencies: MeterDependencies): Command {
     )
     .option(
       "--rating-watts <W>",
-      "rating of the household's grid connection, such as 17250 or 17.25kW",
-      String(DEFAULT_RATING_W),
+      `rating of the household's grid connection, such as 17250 or 17.25kW (default: ${FEED_IN_RATING_W} with a generation or grid meter, and otherwise ${DEFAULT_RATING_W})`,
     )
     .option("--area <name>", "feeder or transformer that supplies this household", DEFAULT_AREA)
     .option(
@@ -155,7 +155,7 @@ export function checkAddresses(addresses: readonly string[]): void {
 
 /** Validates all options and returns the plan, so that nothing is created from invalid input. */
 function planOf(flags: InitFlags, dependencies: MeterDependencies): GatewayPlan {
-  const { street: microgridId = DEFAULT_STREET_NAME, area } = flags;
+  const { street: microgridId = DEFAULT_STREET_NAME, area, ratingWatts } = flags;
   const lines = linesOf(flags.lineOptions, flags.telegramLine);
   const wanted = {
     name: flags.name,
@@ -164,7 +164,7 @@ function planOf(flags: InitFlags, dependencies: MeterDependencies): GatewayPlan 
     listen: flags.listen ?? [DEFAULT_LISTEN],
     addresses: flags.address,
     openPort: flags.openPort,
-    connectionRatingW: ratingOption("--rating-watts", flags.ratingWatts),
+    connectionRatingW: ratingWatts === undefined ? undefined : ratingOption("--rating-watts", ratingWatts),
     area,
   };
   checkAddresses(flags.address ?? []);

@@ -35,6 +35,8 @@ import { ENROLMENT_FILE_NAME } from "./ownEnrolment.ts";
 
 /** Default rating of a household's grid connection in W: three phases of 25 A at 230 V. */
 export const DEFAULT_RATING_W = 17_250;
+/** Feed-in above the rating is not paid, so a home that can feed in gets three phases of 100 A by default. */
+export const FEED_IN_RATING_W = 69_000;
 export const MAX_RATING_W = 1_000_000_000;
 /** The area name for a street that is not divided into areas. */
 export const DEFAULT_AREA = "street";
@@ -103,7 +105,8 @@ export type NewGateway = {
   readonly addresses?: readonly string[] | undefined;
   /** Whether the gateway may ask the home router to forward its port. */
   readonly openPort?: boolean | undefined;
-  readonly connectionRatingW: number;
+  /** The default depends on whether a meter can count feed-in. */
+  readonly connectionRatingW?: number | undefined;
   readonly area: string;
 };
 
@@ -147,10 +150,12 @@ export function planGateway(dataDirectory: string, given: NewGateway, known: Loa
   const config = renderConfig(configInput(wanted, hasRtcFromCard(directory)));
   parseConfig(config, join(directory, CONFIG_FILE_NAME), known);
   refuseArrangement(wanted, join(directory, CONFIG_FILE_NAME));
-  const { microgridId, name, connectionRatingW, area, listen } = wanted;
+  const { microgridId, name, area, listen } = wanted;
   const meters = wanted.lines
     .flatMap((line) => line.meters)
     .map(({ serial, role, fuel }) => ({ serial, role, fuel }));
+  const canFeedIn = meters.some(({ role }) => role !== "consumption");
+  const connectionRatingW = wanted.connectionRatingW ?? (canFeedIn ? FEED_IN_RATING_W : DEFAULT_RATING_W);
   const addresses = wanted.addresses ?? listen.filter((address) => !ANY_ADDRESS.test(address));
   const body = { microgridId, name, addresses, meters, connectionRatingW, area };
   return { directory, config, lines: wanted.lines, body };

@@ -50,6 +50,31 @@ init("makes an enrolment that its own key signs and a configuration that loads",
   });
 });
 
+init("the default rating covers a roof of 60 kW, and stays low for a home that cannot feed in", () =>
+  withTemporaryDirectory(async (root) => {
+    const ratingOf = async (name: string, ...words: string[]) => {
+      const data = join(root, name);
+      await edso(["init", "--name", name, "--data", data, "--line", "/dev/ttyUSB0", ...words]);
+      return (await enrolled(data)).body.connectionRatingW;
+    };
+    assert.equal(
+      [
+        await ratingOf(
+          "roof",
+          "--meter",
+          "generation:sdm630:1:A1:solar",
+          "--meter",
+          "consumption:sdm630:2:A2",
+        ),
+        await ratingOf("net", "--meter", "grid:sdm630:1:A1"),
+        await ratingOf("flat", "--meter", "consumption:sdm630:1:A1"),
+        await ratingOf("given", "--meter", "grid:sdm630:1:A1", "--rating-watts", "11kW"),
+      ],
+      [3 * 100 * 230, 3 * 100 * 230, 3 * 25 * 230, 11_000],
+    );
+  }),
+);
+
 init("refuses addresses that cannot be dialled, before anything is created", async () => {
   const sound = "/ip4/192.0.2.7/tcp/4001";
   const hosts = ["ip4/192.0.2.311", "ip4/0.0.0.0", "ip6/::", `dns4/${"a".repeat(250)}`];
