@@ -40,12 +40,21 @@ test("the other bills are issued while two wait, and each doubt is decided on th
     await shows(tab, "counted about 10 times the true energy. Proposal: credit");
     await does(tab, "Issue 4 bills");
     await tab.sees("You have issued 4 bills.");
-    await does(tab, "Decide in the same way whenever this happens again", "Save the decision");
-    await tab.sees("Issue 1 bill");
+    await tab.press("Balances");
+    await tab.sees("2 accounts have no bill for March 2026 yet.");
+    await tab.press("Preview the bills");
 
     const storageState = await tab.page.context().storageState();
     const german = await browser.open(bills, DESK, { locale: "de-DE", storageState });
-    await german.does(["Ihre Entscheidung", { option: "Anderen Betrag berechnen" }]);
+    await german.sees("2 Rechnungen warten auf Ihre Entscheidung");
+    await does(tab, "Decide in the same way whenever this happens again", "Save the decision");
+    await tab.sees("Issue 1 bill");
+
+    // The German tab still offers the doubt that is now decided.
+    await german.press("Entscheidung speichern");
+    await german.sees("Es wurde nichts gespeichert");
+    await german.sees("Eine Rechnung wartet auf Ihre Entscheidung");
+    await german.does(["Ihre Entscheidung", { option: "Eigenen Betrag nachfordern" }]);
     await shows(german, "Ein Zähler hat einen Teil der Energie nicht gezählt.");
     await german.does(
       ["Betrag einschließlich Steuer", "4,20"],

@@ -42,6 +42,7 @@ export type OpenReview<Of extends Kind = Kind> = Review<Previews[Of]> & {
 export type Success = { readonly done: string; readonly notes?: readonly string[]; onDone?(): unknown };
 
 const ATTEMPT_BYTES = 16;
+const OUTDATED = ["DOUBT_UNKNOWN", "PAGE_REVIEW_OUTDATED"];
 
 /** The changes that can alter the inputs of issued bills. */
 // biome-ignore format: one line
@@ -112,9 +113,19 @@ export class ScreenActions {
     if (progress.value === null) this.run(() => this.#make(open, key, success));
   }
 
-  /** Makes a change whose effect the screen already shows, and leaves the open review in place. */
-  make(asked: ChangeRequest, password: AdminKey, success: Success): void {
-    if (progress.value === null) this.run(async () => this.#make(await planned(asked), password, success));
+  /** Makes a change whose effect the open review already shows. If that review is outdated, it opens a new one. */
+  make(shown: OpenReview, asked: ChangeRequest, password: AdminKey, success: Success): void {
+    if (progress.value !== null) return;
+    const edits = this.#edits;
+    this.run(async () => {
+      try {
+        await this.#make(await planned(asked), password, success);
+      } catch (error) {
+        const updated = OUTDATED.includes(refusalOf(error).code) && (await planned(shown.change));
+        if (updated && edits === this.#edits) this.open.value = updated;
+        throw error;
+      }
+    });
   }
 
   /** Stores details at once, or opens their review if they need the password and this tab does not have it. */

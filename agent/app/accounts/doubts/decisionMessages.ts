@@ -6,26 +6,31 @@ import { CAUSE_TEXTS } from "./causeMessages.ts";
 
 const TEXTS = {
   en: {
+    extent: (extent: string) => `This concerns ${extent}.`,
     keep: () => "The issuer has decided to change nothing.",
     credit: (amount: string) => `The issuer has decided to credit ${amount}.`,
-    charge: (amount: string) => `The issuer has decided to charge ${amount}.`,
+    charge: (amount: string) => `The issuer has decided to charge ${amount} more.`,
     small: () => "The amount in question is small, so it is settled in your favour.",
   },
   de: {
+    extent: (extent: string) => `Das betrifft ${extent}.`,
     keep: () => "Der Aussteller hat entschieden, nichts zu ändern.",
     credit: (amount: string) => `Der Aussteller hat entschieden, ${amount} gutzuschreiben.`,
-    charge: (amount: string) => `Der Aussteller hat entschieden, ${amount} zu berechnen.`,
+    charge: (amount: string) => `Der Aussteller hat entschieden, ${amount} nachzufordern.`,
     small: () => "Der fragliche Betrag ist gering und wird daher zu Ihren Gunsten abgerechnet.",
   },
 } as const;
 
-/** Says for each doubt of a bill when it arose, why, and what was decided. */
+/** Says for each doubt of a bill why and when it arose, and what was decided. */
 export function decisionRemarks(w: BillMessages, { doubts = [], style, cancels }: Bill): readonly string[] {
   return (cancels === undefined ? doubts : []).map((doubt) => {
     const { cause, wh, cents, decidedBy } = doubt;
     const kind = decidedBy === "threshold" ? "small" : cents === 0 ? "keep" : cents < 0 ? "credit" : "charge";
-    const extent = wh === null ? w.span(doubt) : `${w.span(doubt)}, ${w.kwh(wh)}`;
-    return `${extent}: ${CAUSE_TEXTS[style.language][cause][0]} ${TEXTS[style.language][kind](w.money(Math.abs(cents)))}`;
+    const extent = wh === null ? w.span(doubt) : `${w.kwh(wh)} (${w.span(doubt)})`;
+    const texts = TEXTS[style.language];
+
+    // A bill prints its remarks as one paragraph, so each begins with its cause and not with a date.
+    return `${CAUSE_TEXTS[style.language][cause][0]} ${texts.extent(extent)} ${texts[kind](w.money(Math.abs(cents)))}`;
   });
 }
 

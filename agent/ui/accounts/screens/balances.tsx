@@ -26,7 +26,7 @@ import {
   t,
 } from "../messages.ts";
 import { Audit } from "./audit.tsx";
-import { billableMonths } from "./billPeriods.ts";
+import { billableMonths, lacksBill } from "./billPeriods.ts";
 import { Erase } from "./erase.tsx";
 import { History, Undo } from "./history.tsx";
 import { Items } from "./items.tsx";
@@ -144,6 +144,12 @@ function ToDo(state: AccountsState): VNode | null {
     const textOf = verdict === "billable" ? t.next.bills : t.community.next[verdict];
     return <NextStep text={textOf(periodText(month))} to="bills" action={t.next.toBills} />;
   }
+  // A bill that waits for a decision must not be forgotten once the others are issued.
+  const unbilled = month ? accounts.filter((one) => lacksBill(one, month)).length : 0;
+  if (month && unbilled > 0)
+    return (
+      <NextStep text={t.next.unbilled(unbilled, periodText(month))} to="bills" action={t.next.toBills} />
+    );
   if (accounts.every(({ bill }) => bill === null) || accounts.some(({ bill }) => bill?.openCents))
     return null;
   return (

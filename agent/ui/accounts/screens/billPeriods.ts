@@ -1,7 +1,7 @@
 /** The periods that the Bills screen offers. */
 
 import type { Days } from "../../../app/accounts/accounting.ts";
-import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
+import type { AccountState, AccountsState } from "../../../web/accounts/accountsViews.ts";
 
 type Calendar = Pick<AccountsState, "settled" | "unbillable">;
 
@@ -22,6 +22,15 @@ export function billableParts(days: Days, { settled, unbillable = [] }: Calendar
     .map((from, at) => ({ from, to: gaps[at]?.from ?? days.to }))
     .filter(({ from, to }) => from < to && settled.from < to)
     .reverse();
+}
+
+/** Returns true if an account held a home in a period, and none of its bills reaches into that period. */
+export function lacksBill(
+  { stays, billedTo }: Pick<AccountState, "stays" | "billedTo">,
+  days: Days,
+): boolean {
+  const hasStay = stays.some(({ from, to }) => from < days.to && (to === null || to > days.from));
+  return hasStay && (billedTo ?? "") <= days.from;
 }
 
 export function isWholeMonth({ from, to }: Days): boolean {

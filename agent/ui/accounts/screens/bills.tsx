@@ -117,8 +117,8 @@ async function replan(actions: ScreenActions, open: OpenReview, change: ChangeRe
 
 function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview<"bills"> }): VNode | null {
   const actions = useContext(Actions);
-  const { bills, check, allocation, unread, unnamed, lacksEarlierBills } = open.preview;
-  if (bills.length === 0) return open.preview.doubts.length > 0 ? null : <p class="quiet">{t.bills.none}</p>;
+  const { bills, doubts, check, allocation, unread, unnamed, lacksEarlierBills } = open.preview;
+  if (bills.length === 0) return doubts.length > 0 ? null : <p class="quiet">{t.bills.none}</p>;
   const count = (wanted: Bill["standing"]) => bills.filter(({ standing }) => standing === wanted).length;
   const drafts = count("new");
   const onDone = () => replan(actions, open, { ...open.change, corrects: false, replaces: false });
@@ -156,7 +156,9 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
       <BillTable {...open} />
       <p class="quiet">{allocation ? allocationText(allocation) : checkText(open.preview)}</p>
       {open.preview.otherCents !== 0 && <p class="quiet">{t.items.other(money(open.preview.otherCents))}</p>}
-      {check.unbilledWh !== 0 && <p class="quiet">{t.bills.unbilled(kwh(check.unbilledWh))}</p>}
+      {check.unbilledWh !== 0 && doubts.length === 0 && (
+        <p class="quiet">{t.bills.unbilled(kwh(check.unbilledWh))}</p>
+      )}
     </>
   );
 }

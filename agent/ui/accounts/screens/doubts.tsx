@@ -18,11 +18,18 @@ type Props = { readonly open: OpenReview<"bills">; onDone(): unknown };
 /** A community's doubt can concern hundreds of members, so a longer list is folded. */
 const MAX_UNFOLDED = 5;
 
-export function Doubts(props: Props): VNode[] {
+export function Doubts(props: Props): VNode | null {
   const { doubts } = props.open.preview;
-  return groupsOf(doubts, ({ cause }) => cause).map((same) => (
-    <Cause key={same.map(({ id }) => id).join()} {...props} doubts={same} />
-  ));
+  if (doubts.length === 0) return null;
+  return (
+    <section>
+      <h2>{t.doubts.waits(new Set(doubts.map(({ account }) => account)).size)}</h2>
+      <p class="quiet">{t.doubts.lead}</p>
+      {groupsOf(doubts, ({ cause }) => cause).map((same) => (
+        <Cause key={same.map(({ id }) => id).join()} {...props} doubts={same} />
+      ))}
+    </section>
+  );
 }
 
 /** Explains a cause once, and decides all of its doubts or a single one. */
@@ -38,32 +45,40 @@ function Cause({ doubts, ...props }: Props & { readonly doubts: readonly [Doubt,
     </ul>
   );
   const options = doubts.map(
-    ({ id, account, isSale }): Option => [id, `${accountText(account)}${isSale ? `, ${t.doubts.sale}` : ""}`],
+    ({ id, account, isSale, fromMs }): Option => [
+      id,
+      [accountText(account), isSale && t.doubts.sale, timeText(fromMs)].filter(Boolean).join(", "),
+    ],
   );
 
   return (
     <section class="notice bad">
       <p>
-        <strong>{t.doubts.waits(new Set(doubts.map(({ account }) => account)).size)}</strong> {what}
+        <strong>{what}</strong> {advice}
       </p>
       {doubts.length > MAX_UNFOLDED ? (
-        <details>
-          <summary>{t.doubts.show}</summary>
-          {list}
-        </details>
+        <>
+          <p>{totalsText(doubts)}</p>
+          <details>
+            <summary>{t.doubts.show(doubts.length)}</summary>
+            {list}
+          </details>
+        </>
       ) : (
         list
       )}
-      <p>{advice}</p>
       {doubts.length > 1 && (
-        <Select
-          id={`doubts-${doubts[0].id}`}
-          label={t.doubts.appliesTo}
-          value={only}
-          onChange={setOnly}
-          options={[["", t.doubts.all], ...options]}
-        />
+        <div class="fields">
+          <Select
+            id={`doubts-${doubts[0].id}`}
+            label={t.doubts.appliesTo}
+            value={only}
+            onChange={setOnly}
+            options={[["", t.doubts.all], ...options]}
+          />
+        </div>
       )}
+      {chosen.length > 1 && <p>{t.doubts.chooseOne}</p>}
       <DecisionForm key={only} {...props} doubts={chosen} />
     </section>
   );
@@ -72,7 +87,7 @@ function Cause({ doubts, ...props }: Props & { readonly doubts: readonly [Doubt,
 function doubtText({ account, fromMs, toMs, wh, isSale, factor, proposedCents }: Doubt): string {
   const facts = [
     `${timeText(fromMs)} – ${timeText(toMs)}`,
-    wh !== null && kwh(wh, 1),
+    wh !== null && t.doubts.energy(kwh(wh, 1)),
     isSale && t.doubts.sale,
     factor !== undefined && t.doubts.factor(factor),
   ];
@@ -81,32 +96,47 @@ function doubtText({ account, fromMs, toMs, wh, isSale, factor, proposedCents }:
   return `${accountText(account)}: ${facts.filter(Boolean).join(", ")}. ${t.doubts.proposals[kind](money(Math.abs(proposedCents ?? 0)))}`;
 }
 
+/** A folded list must still show how much money one decision moves. */
+function totalsText(doubts: readonly Doubt[]): string {
+  const proposed = doubts.flatMap(({ proposedCents }) => proposedCents ?? []);
+  if (proposed.length < doubts.length) return t.doubts.proposals.none("");
+  if (proposed.every((cents) => cents === 0)) return t.doubts.keepAll;
+
+  const total = (sign: number) => money(proposed.reduce((sum, cents) => sum + Math.max(0, sign * cents), 0));
+  return t.doubts.totals(total(-1), total(1));
+}
+
 function DecisionForm({ open, onDone, doubts }: Props & { readonly doubts: readonly Doubt[] }): VNode {
   const actions = useContext(Actions);
-  const password = useAdminKey("password", "password");
+  const ids = doubts.map(({ id }) => id);
+  const password = useAdminKey(`password-${ids[0]}`, "password");
   const choices = choicesFor(doubts);
-  const { values, bind } = useFields({ choice: choices[0] ?? "keep", amount: "" });
+  const options = choices.map((one): Option => [one, t.doubts.choices[one]]);
+
+  // Without a proposal nothing is preselected, because keeping the bill can waive all of its energy.
+  const hasProposal = choices.includes("accept");
+  const { values, bind } = useFields({ choice: hasProposal ? "accept" : "", amount: "" });
   const [isAlways, setAlways] = useState(false);
 
   const choice = values.choice as Choice;
   const isTyped = choice === "credit" || choice === "charge";
-  const ids = doubts.map(({ id }) => id);
   const { kind: _, ...run } = open.change;
   const decide = () =>
     actions.make(
+      open,
       { kind: "decision", ...run, ids, choice, amount: values.amount, isAlways: isAlways && !isTyped },
       password,
       { done: t.doubts.done, onDone },
     );
 
   return (
-    <ChangeForm submitText={t.doubts.decide} onSubmit={decide}>
+    <ChangeForm submitText={values.choice !== "" && t.doubts.decide} onSubmit={decide}>
       <div class="fields">
         <Select
           {...bind("choice")}
           id={`choice-${ids[0]}`}
           label={t.doubts.decision}
-          options={choices.map((one): Option => [one, t.doubts.choices[one]])}
+          options={hasProposal ? options : [["", t.choose], ...options]}
         />
         {isTyped && (
           <Field {...bind("amount")} id={`amount-${ids[0]}`} label={t.doubts.amount} inputmode="decimal" />

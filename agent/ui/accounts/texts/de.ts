@@ -61,6 +61,8 @@ export const de: Texts = {
     toDetails: "Rechnungsangaben eingeben",
     tenants: "Noch keine Wohnung hat einen Mieter.",
     bills: (month) => `${month} kann abgerechnet werden.`,
+    unbilled: (count, month) =>
+      `${count === 1 ? "Ein Konto hat" : `${count} Konten haben`} noch keine Rechnung für ${month}.`,
     toBills: "Vorschau der Rechnungen",
   },
   balances: {

@@ -219,31 +219,37 @@ export const dePayments: typeof enPayments = {
     causes: CAUSE_TEXTS.de,
     waits: (count) =>
       count === 1
-        ? "Eine Rechnung wartet auf Ihre Entscheidung."
-        : `${count} Rechnungen warten auf Ihre Entscheidung.`,
-    show: "Konten anzeigen",
-    sale: "gelieferte Energie",
+        ? "Eine Rechnung wartet auf Ihre Entscheidung"
+        : `${count} Rechnungen warten auf Ihre Entscheidung`,
+    lead: "edso hat Zweifel an einem Betrag. Sie können eine Rechnung ausstellen, sobald alle ihre Fälle entschieden sind. Die übrigen Rechnungen warten nicht.",
+    show: (count) => `Alle ${count} Fälle anzeigen`,
+    totals: (credits, charges) =>
+      `Die Vorschläge ergeben zusammen Gutschriften von ${credits} und Nachforderungen von ${charges}.`,
+    keepAll: "Vorschlag: alle diese Rechnungen unverändert lassen.",
+    energy: (energy) => `${energy} fraglich`,
+    sale: "verkauft oder eingespeist",
     factor: (factor) =>
-      `etwa das ${factor.toLocaleString("de", { maximumFractionDigits: 6 })}-Fache der wahren Energie gezählt`,
+      `der Zähler hat etwa das ${factor.toLocaleString("de", { maximumFractionDigits: 6 })}-Fache der tatsächlichen Energie gezählt`,
     proposals: {
       none: () => "Es gibt keinen Vorschlag.",
       keep: () => "Vorschlag: die Rechnung unverändert lassen.",
       credit: (amount) => `Vorschlag: ${amount} gutschreiben.`,
-      charge: (amount) => `Vorschlag: ${amount} zusätzlich berechnen.`,
+      charge: (amount) => `Vorschlag: ${amount} nachfordern.`,
     },
     appliesTo: "Entscheiden für",
     all: "Alle genannten",
+    chooseOne: "Für einen eigenen Betrag wählen Sie einen einzelnen Fall.",
     decision: "Ihre Entscheidung",
     choices: {
       accept: "Vorschlag annehmen",
       keep: "Rechnung unverändert lassen",
-      credit: "Anderen Betrag gutschreiben",
-      charge: "Anderen Betrag berechnen",
+      credit: "Eigenen Betrag gutschreiben",
+      charge: "Eigenen Betrag nachfordern",
     },
     amount: "Betrag einschließlich Steuer",
-    always: "Künftig immer so entscheiden, wenn das wieder vorkommt",
+    always: "Künftig immer so entscheiden, wenn das beim selben Konto wieder vorkommt",
     decide: "Entscheidung speichern",
-    done: "Ihre Entscheidung ist gespeichert, und die Rechnung wird sie nennen. Im Verlauf können Sie sie rückgängig machen.",
+    done: "Ihre Entscheidung ist gespeichert, und die Rechnung wird sie nennen. Unter „Salden“ und „Änderungen“ können Sie sie rückgängig machen.",
   },
   sepa: {
     retry: "Auch zurückgegebene Aufträge wiederholen",

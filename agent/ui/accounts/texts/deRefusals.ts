@@ -131,7 +131,7 @@ export const deRefusals: typeof enRefusals = {
       "Ihre Gemeinschaft war in diesem Zeitraum nicht registriert. Die Stromanbieter haben die geteilte Energie abgerechnet, Käufer würden sie also doppelt bezahlen.",
     BILL_NOT_SETTLED: "Das Kontobuch hat diesen Zeitraum noch nicht abgeschlossen.",
     DOUBT_UNKNOWN:
-      "Dieser Fall hat sich geändert oder ist schon entschieden. Öffnen Sie den Zeitraum erneut.",
+      "Es wurde nichts gespeichert, weil sich dieser Fall geändert hat oder schon entschieden war. Die Liste ist jetzt aktuell.",
     BILL_OVERLAPS:
       "Eine ausgestellte Rechnung reicht über diesen Zeitraum hinaus. Wählen Sie einen Zeitraum, der sie enthält.",
     BOOKS_BUSY:

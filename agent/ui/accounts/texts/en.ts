@@ -61,6 +61,8 @@ export const en = {
     toDetails: "Enter the billing details",
     tenants: "No flat has a tenant yet.",
     bills: (month: string) => `${month} is ready to be billed.`,
+    unbilled: (count: number, month: string) =>
+      `${count === 1 ? "One account has" : `${count} accounts have`} no bill for ${month} yet.`,
     toBills: "Preview the bills",
   },
   balances: {

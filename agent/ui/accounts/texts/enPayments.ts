@@ -216,11 +216,16 @@ export const enPayments = {
   doubts: {
     causes: CAUSE_TEXTS.en,
     waits: (count: number) =>
-      count === 1 ? "One bill waits for your decision." : `${count} bills wait for your decision.`,
-    show: "Show the accounts",
-    sale: "energy delivered",
+      count === 1 ? "One bill waits for your decision" : `${count} bills wait for your decision`,
+    lead: "edso has reason to doubt an amount. You can issue a bill once all of its cases are decided. The other bills do not wait.",
+    show: (count: number) => `Show all ${count} cases`,
+    totals: (credits: string, charges: string) =>
+      `The proposals add up to credits of ${credits} and extra charges of ${charges}.`,
+    keepAll: "Proposal: keep all of these bills as they are.",
+    energy: (energy: string) => `${energy} in question`,
+    sale: "sold or fed in",
     factor: (factor: number) =>
-      `counted about ${factor.toLocaleString("en", { maximumFractionDigits: 6 })} times the true energy`,
+      `the meter counted about ${factor.toLocaleString("en", { maximumFractionDigits: 6 })} times the true energy`,
     proposals: {
       none: (_: string) => "There is no proposal.",
       keep: (_: string) => "Proposal: keep the bill as it is.",
@@ -229,17 +234,18 @@ export const enPayments = {
     },
     appliesTo: "Decide for",
     all: "All of these",
+    chooseOne: "To enter an amount of your own, choose a single case.",
     decision: "Your decision",
     choices: {
       accept: "Accept the proposal",
       keep: "Keep the bill as it is",
-      credit: "Credit another amount",
-      charge: "Charge another amount",
+      credit: "Credit my own amount",
+      charge: "Charge my own amount in addition",
     },
     amount: "Amount, including tax",
-    always: "Decide in the same way whenever this happens again",
+    always: "Decide in the same way whenever this happens again to the same account",
     decide: "Save the decision",
-    done: "Your decision is saved, and the bill will state it. You can undo it under History.",
+    done: "Your decision is saved, and the bill will state it. To undo it, open Balances and then History.",
   },
   sepa: {
     retry: "Also repeat the returned orders",

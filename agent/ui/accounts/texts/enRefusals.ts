@@ -126,7 +126,8 @@ export const enRefusals = {
     BILL_UNREGISTERED:
       "Your street was not registered in this period. The suppliers have billed the shared energy, so buyers would pay for it twice.",
     BILL_NOT_SETTLED: "The ledger has not settled this period yet.",
-    DOUBT_UNKNOWN: "This doubt has changed or is already decided. Open the period again.",
+    DOUBT_UNKNOWN:
+      "Nothing was saved, because this case has changed or was already decided. The list is now up to date.",
     BILL_OVERLAPS: "An issued bill reaches beyond this period. Choose a period that contains it.",
     BOOKS_BUSY: "Another change was signed first. Try again after the next interval.",
     BOOKS_GONE: "The gateway no longer has the data for that time.",

@@ -1,7 +1,11 @@
 /** Tests which periods the Bills screen proposes. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { billableMonths, billableParts } from "../../../../agent/ui/accounts/screens/billPeriods.ts";
+import {
+  billableMonths,
+  billableParts,
+  lacksBill,
+} from "../../../../agent/ui/accounts/screens/billPeriods.ts";
 
 const days = (from: string, to: string) => ({ from: `2027-${from}`, to: `2027-${to}` });
 
@@ -15,6 +19,16 @@ test("no proposal contains a day on which the street was a community", () => {
   const accounts = { settled: days("01-04", "03-10"), unbillable };
   assert.equal(billableMonths(accounts), [days("02-22", "03-01"), days("02-06", "02-20")]);
   assert.equal(billableParts(accounts.settled, accounts)[0], days("02-22", "03-10"));
+});
+
+test("an account lacks a month's bill only if it held a home in that month", () => {
+  const lacks = (from, to, billedTo) =>
+    lacksBill({ stays: [{ point: "oak-1", from, to }], billedTo }, days("02-01", "03-01"));
+  assert.ok(lacks("2027-01-04", null, "2027-02-01"));
+  assert.ok(lacks("2027-01-04", "2027-02-10", null));
+  assert.not(lacks("2027-01-04", "2027-02-10", "2027-02-09"));
+  assert.not(lacks("2027-01-04", "2027-02-01", "2027-01-31"));
+  assert.not(lacks("2027-03-01", null, null));
 });
 
 test("nothing is proposed before a whole day can be billed", () => {
