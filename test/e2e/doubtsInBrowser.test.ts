@@ -62,7 +62,8 @@ test("the other bills are issued while two wait, and each doubt is decided on th
       "Entscheidung speichern",
     );
     await german.sees("2 Rechnungen ausstellen");
-    await german.sees("4,20");
+    await german.does("Salden", "Änderungen");
+    await german.sees("4,20 auf der Rechnung von Konto 0004");
   }).finally(() => browser.close());
 });
 

@@ -33,7 +33,7 @@ test("a treasurer enters the day of a move from the checklist, and a German one 
       );
       await tab.sees("pays for the home from");
       assert.equal(await pageFlaws(tab), []);
-      await tab.does(["Your password", PASSWORD], "Confirm");
+      await tab.press("Confirm and save");
       await tab.sees("Mandate reference");
       assert.match((await treasurer.ok("street households")).out, /0007 +dep6 +2026-03-31 to/);
 
