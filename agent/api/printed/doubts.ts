@@ -17,6 +17,7 @@ export const DOUBT_CAUSES = [
   "missing-blocks",
   "late-price",
   "after-community",
+  "awaited-readings",
   "metering-difference",
   "no-prices",
   "no-market-prices",

@@ -236,6 +236,29 @@ withStreet(
   },
 );
 
+const REGISTERED = euroPolicy(
+  { sharing: "registered", timeZone: "UTC" },
+  { intervalMs: DAY_MS, earliest: day(3) },
+);
+
+withStreet(
+  "the last bills before a community wait while a reading of their time is missing",
+  { blocks: [USUAL, USUAL, {}], households: [...HOUSEHOLDS.slice(0, 2), { ...HOUSEHOLDS[2], to: day(2) }] },
+  async ({ run, change }) => {
+    const policies = [{ policy: policyFrom(1) }, { policy: { ...REGISTERED, version: 2 } }];
+    change({ head: { policies } });
+    assert.equal((await run(1, 3)).doubts, []);
+
+    const head = { policies, members: new Map([[OAK, OPEN_GAP]]) };
+    change({ head });
+    assert.equal((await run(1, 3)).doubts, ["0001 awaited-readings null 0", "0002 awaited-readings null 0"]);
+    assert.equal((await run(1, 2)).doubts, [], "a later bill follows");
+
+    change({ blocks: [USUAL, USUAL, Array(36).fill({})] });
+    assert.equal((await run(1, 3)).doubts, ["0001 awaited-readings null 0"], "the trades are final");
+  },
+);
+
 withStreet(
   "a run without doubts reads its blocks once",
   { blocks: Array(20).fill(USUAL) },
