@@ -35,6 +35,12 @@ async function expectedFor({ bills }, day) {
   return [before + (day - 19) * 1e6, after + (28 - day) * 1e6];
 }
 
+/** Returns what `edso dues` says that each household of dep6 owes, in millionths. */
+async function duesOfHome(ok) {
+  const { accounts } = JSON.parse(await ok("dues --month 2026-01 --json"));
+  return accounts.flatMap(({ name, closing }) => (name === "dep6" ? -Number(closing) : []));
+}
+
 /** Bills the periods in turn, runs `between` before one of them, and returns the closing balances and all new bills. */
 async function story({ bills }, before, between) {
   const issued = [];
@@ -154,20 +160,24 @@ test("with outages and a period that is left out, bills, balances and dues are t
       assert.match(listed[0], ` ${euros(newest[0].figures.dueCents)}`);
       await pay(dated("2026-01-28", entryOf("1.00", transactionOf(issued[1].terms.reference))));
       assert.equal(await shown(), listed);
-      const { accounts } = JSON.parse(await ok("dues --month 2026-01 --json"));
-      const closings = accounts.flatMap(({ name, closing }) => (name === "dep6" ? -Number(closing) : []));
-      assert.ok(closings.includes(expected[0]), `${closings} against ${expected}`);
+      assert.is((await duesOfHome(ok))[0], expected[0]);
     },
     { ...PLAN, outages: [asleep, ...late] },
   );
 });
 
-test("a period that is left out gets a bill although all of its charges have moved", () =>
-  withTreasurer(async ({ ok, bills }) => {
-    await ok("street move dep6 --on 2026-01-21 --yes");
-    const [{ figures }] = await bills(`6 ${days(19, 22)}`);
-    await bills(`6 ${days(26, 28)}`);
-    assert.match(/^ *0006 .*/m.exec(await ok("street households"))[0], ` ${euros(figures.dueCents)}`);
-  }, PLAN));
+test("charges and differences that have all moved leave the former household's balance and dues", () =>
+  withTreasurer(
+    async ({ ok, bills, pay }) => {
+      await ok("street move dep6 --on 2026-01-21 --yes");
+      const [{ figures, terms }] = await bills(`6 ${days(19, 22)}`);
+      await bills(`6 ${days(26, 28)}`);
+      assert.match(/^ *0006 .*/m.exec(await ok("street households"))[0], ` ${euros(figures.dueCents)}`);
+
+      await pay(dated("2026-01-28", entryOf("1.00", transactionOf(terms.reference))));
+      assert.is((await duesOfHome(ok))[0], Number(figures.dueMicroCoins) - 1e6);
+    },
+    { ...PLAN, outages: [{ name: "dep6", from: "2026-01-21 10:00", to: "2026-01-22 14:00" }] },
+  ));
 
 test.run();
