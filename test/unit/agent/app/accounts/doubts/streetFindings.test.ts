@@ -105,7 +105,7 @@ withStreet(
     assert.equal([second.doubts, second.totals], [[], ["2: 0001 140"]]);
     assert.match(
       documentOf(second.bills[0]).remarks.join(),
-      /5\.000.kWh: The meter counted more .* decided to credit €1\.60/,
+      /The meter counted more .* concerns 5\.000.kWh .* decided to credit €1\.60/,
     );
     await second.commit();
 
