@@ -11,6 +11,7 @@ export const DOUBT_CAUSES = [
   "direction",
   "exchanged",
   "uncounted",
+  "neighbour-meter",
   "unreadable-reports",
   "unsettled-gap",
   "long-gap",

@@ -12,6 +12,7 @@ import { totalWh } from "./counterSpan.ts";
 
 /** The intervals from `from` up to, but not including, `to`, which is null while the mismatch lasts. */
 export type MismatchPeriod = Pick<CounterMismatch, "point" | "meter"> & {
+  /** A grid meter has `consumption` if only its import counter is wrong, and `generation` for its export counter. */
   readonly role: MeterRole;
   readonly cause: "scale" | "direction" | "exchanged";
   /** The counted energy in millionths of the true one, to two digits. It is 0 unless the cause is the scale. */
@@ -44,7 +45,9 @@ export function periodsToReport(
     reported.map((one) => [periodKey(one), endedBy(one, Math.ceil(nowMs / intervalMs))]),
   );
   for (const mismatch of mismatches.filter((one) => concernsBills(one, nowMs))) {
-    const period = periodOf(mismatch, intervalMs);
+    // A period that release 0.5.0 has reported for the whole meter must not be reported a second time.
+    const whole = periodOf(mismatch, intervalMs);
+    const period = before.has(periodKey(whole)) ? whole : { ...whole, role: concernedRole(mismatch) };
     periods.set(periodKey(period), withSteadyFactor(period, before.get(periodKey(period))));
   }
   const sorted = [...periods.values()].sort(
@@ -61,7 +64,7 @@ export function endedBy(period: MismatchPeriod, interval: number): MismatchPerio
 
 /** Identifies a period among those of one gateway. */
 export function periodKey(period: MismatchPeriod): string {
-  return `${meterKey(period)} ${period.from}`;
+  return `${meterKey(period)} ${period.from} ${period.role}`;
 }
 
 function concernsBills(mismatch: CounterMismatch, nowMs: number): boolean {
@@ -71,6 +74,12 @@ function concernsBills(mismatch: CounterMismatch, nowMs: number): boolean {
   const isDue =
     nowMs - sinceMs >= UNCOUNTED.afterStartMs || nowMs - (untilMs ?? nowMs) >= UNCOUNTED.afterEndMs;
   return isDue && Math.abs(excessWh(mismatch)) >= UNCOUNTED.leastWh;
+}
+
+function concernedRole({ role, cause, counted, implied }: CounterMismatch): MeterRole {
+  if (role !== "grid" || cause.kind === "direction" || cause.kind === "exchanged") return role;
+  if (counted.exportWh + implied.exportWh === 0) return "consumption";
+  return counted.importWh + implied.importWh === 0 ? "generation" : role;
 }
 
 function meterKey({ point, meter }: MismatchPeriod): string {

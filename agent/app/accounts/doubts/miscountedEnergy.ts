@@ -17,12 +17,14 @@ import { addFinding, type Finding, isWithin, type Span, UNKNOWN_SIZE } from "./f
 import {
   asPeriod,
   blocksIn,
+  inCurrencyOf,
   type LedgerSearch,
   type Owner,
   ownerOf,
   supplierCharge,
   unstatedTimes,
 } from "./ledgerSearch.ts";
+import { findNeighbourTrades, type WrongCounter } from "./neighbourTrades.ts";
 
 /** What a meter counted in each direction, and what its owner was billed. The index is 1 for export. */
 type Counted = {
@@ -33,7 +35,10 @@ type Counted = {
   overRatingWh: bigint;
   /** How many intervals of the time have a reading. */
   intervals: number;
-  hasGridMeter: boolean;
+  /** The interval after the last block that was read. */
+  until: number;
+  /** A grid meter alone determines what its home buys and sells. */
+  isBehindGridMeter: boolean;
 };
 
 /** @param pointNamed returns the owner of a site's metering point */
@@ -60,15 +65,44 @@ export async function findMiscountedEnergy(
       if (owner) reported.set(owner, (reported.get(owner) ?? new Map()).set(periodKey(period), period));
     }
 
+  for (const [owner, periods] of reported) await findInPeriods(search, owner, [...periods.values()]);
+}
+
+async function findInPeriods(
+  search: LedgerSearch,
+  owner: Owner,
+  periods: readonly MismatchPeriod[],
+): Promise<void> {
   const end = search.ledger.head.nextInterval;
-  for (const [owner, periods] of reported)
-    for (const period of [...periods.values()].filter(({ from }) => from < end)) {
-      const span = { from: period.from, to: Math.min(period.to ?? end, end) };
-      for (const { part, ...unstated } of await unstatedTimes(search, owner, causeOf(period), span))
+  const spanOf = ({ from, to }: MismatchPeriod) => asPeriod({ from, to: Math.min(to ?? end, end) });
+  const begun = periods.filter(({ from }) => from < end);
+  const wholeMetersFirst = begun.sort(
+    (one, other) => Number(other.role === "grid") - Number(one.role === "grid"),
+  );
+
+  for (const [at, period] of wholeMetersFirst.entries()) {
+    // Periods can overlap, and the energy of a counter must be corrected only once.
+    const cause = causeOf(period);
+    const isSameCounter = (one: MismatchPeriod) =>
+      one.meter === period.meter &&
+      causeOf(one) === cause &&
+      (one.role === "grid" || one.role === period.role);
+    const spans = without(spanOf(period), wholeMetersFirst.slice(0, at).filter(isSameCounter).map(spanOf));
+
+    for (const span of spans)
+      for (const { part, ...unstated } of await unstatedTimes(search, owner, cause, span))
         for (const time of without(asPeriod(unstated), adjustedTimes(search, part)))
-          for (const finding of await findingsOf(search, owner, period, time))
+          for (const finding of await findingsOf(search, owner, period, time, part))
             addFinding(search.findings, part, finding);
-    }
+
+    // On a site, the main meter shows such energy as a metering difference.
+    if (period.point !== null || cause === "uncounted") continue;
+    const meterIn = async (time: Span) => {
+      const counted = await countedIn(search, owner, period, time);
+      return { counters: wrongCounters(period, counted), until: counted.until };
+    };
+    await findNeighbourTrades(search, owner, spans, meterIn, cause !== "direction");
+  }
 }
 
 function causeOf({ cause, factorPpm }: MismatchPeriod): Finding["cause"] {
@@ -88,6 +122,7 @@ async function findingsOf(
   owner: Owner,
   period: MismatchPeriod,
   time: Span,
+  part: Part,
 ): Promise<readonly Finding[]> {
   const cause = causeOf(period);
   const factor = cause === "scale" ? period.factorPpm / PPM : undefined;
@@ -95,24 +130,37 @@ async function findingsOf(
 
   const counted = await countedIn(search, owner, period, time);
 
-  // A grid meter alone determines what its home buys and sells.
-  if (counted.hasGridMeter && period.role !== "grid") return [];
+  if (counted.isBehindGridMeter) return [];
   if (cause === "uncounted" || counted.wh.every((wh) => wh === 0n)) return [{ ...known, ...UNKNOWN_SIZE }];
 
-  return ([0, 1] as const).flatMap((side) => {
-    const own = counted.wh[side];
-    const real =
-      cause === "scale" ? (own * BigInt(PPM)) / BigInt(period.factorPpm) : counted.wh[side ? 0 : 1];
-    const isSale = side === 1;
+  return wrongCounters(period, counted).flatMap(({ isExport: isSale, ownWh: own, realWh: real }) => {
+    const side = isSale ? 1 : 0;
 
     // Both doubts together must not credit more than was counted too much.
     const wh = real < own && !isSale ? least(0n, real - own + counted.overRatingWh) : real - own;
     const stake =
       counted.billedWh[side] > 0n
-        ? (wh * counted.charged[side]) / counted.billedWh[side]
-        : supplierCharge(search, time, wh, isSale);
+        ? inCurrencyOf(search, part, (wh * counted.charged[side]) / counted.billedWh[side], time.from)
+        : supplierCharge(search, time, wh, isSale, part);
     return wh === 0n ? [] : { ...known, isSale, wh, stake, proposed: cause === "direction" ? 0n : stake };
   });
+}
+
+function wrongCounters(
+  { role, cause, factorPpm }: MismatchPeriod,
+  counted: Counted,
+): readonly WrongCounter[] {
+  const [importWh, exportWh] = counted.wh;
+  const counters = [
+    { isExport: false, ownWh: importWh, realWh: exportWh },
+    { isExport: true, ownWh: exportWh, realWh: importWh },
+  ];
+  if (counted.isBehindGridMeter || importWh + exportWh === 0n) return [];
+  if (cause !== "scale") return counters;
+
+  return counters
+    .filter(({ isExport }) => role !== (isExport ? "consumption" : "generation"))
+    .map((one) => ({ ...one, realWh: (one.ownWh * BigInt(PPM)) / BigInt(factorPpm) }));
 }
 
 /** A reading can be settled up to 35 days after its time, so this reads on until the time has all of its readings. */
@@ -129,12 +177,14 @@ async function countedIn(
     charged: [0n, 0n],
     overRatingWh: 0n,
     intervals: 0,
-    hasGridMeter: false,
+    until: time.to,
+    isBehindGridMeter: false,
   };
   if (time.from < base.nextInterval) return counted;
 
   for await (const block of blocksIn(search, { from: time.from, to: Number.POSITIVE_INFINITY })) {
     addBlock(counted, block, owner, period, time);
+    counted.until = block.header.to + 1;
     const isClosed = oldestOpen(block.header.to, context.genesis.intervalMs) > time.to;
     if (isClosed || counted.intervals >= time.to - time.from) break;
   }
@@ -160,10 +210,10 @@ function addBlock(
     if (within <= 0) continue;
 
     counted.intervals += within;
-    counted.hasGridMeter ||= content.meters.some(({ start }) => start.length > 1);
     const { start = [], end = [] } = content.meters.find((one) => one.meter === meter) ?? {};
+    counted.isBehindGridMeter ||= end.length < 2 && content.meters.some((one) => one.end.length > 1);
     for (const [at, register] of end.entries())
-      counted.wh[role === "generation" || at > 0 ? 1 : 0] +=
+      counted.wh[(end.length > 1 ? at > 0 : role === "generation") ? 1 : 0] +=
         ((register - (start[at] ?? register)) * BigInt(within)) / BigInt(interval + 1 - from);
   }
 

@@ -51,7 +51,7 @@ const OPEN: CounterMismatch = {
 const REPORTED: MismatchPeriod = {
   point: null,
   meter: 0,
-  role: "grid",
+  role: "consumption",
   cause: "scale",
   factorPpm: 100_000,
   from: 10,

@@ -1,0 +1,99 @@
+/**
+ * Finds what a street's households have gained or lost by trading with a home whose meter counted wrongly.
+ *
+ * @source docs/reference/doubts.md, "Causes"
+ */
+
+import { totalOf } from "../../../base/totalOf.ts";
+import { greatest, least } from "../../../core/integers.ts";
+import { finalLines } from "../../../core/ledger/reports/difference.ts";
+import { changeOf, type StatementLine } from "../../../core/ledger/reports/statementLine.ts";
+import type { MemberId } from "../../../core/membership/address.ts";
+import type { Part } from "../bills/runParts.ts";
+import { addFinding, isWithin, merged, type Span } from "./findings.ts";
+import {
+  blocksIn,
+  inCurrencyOf,
+  type LedgerSearch,
+  type Owner,
+  supplierCharge,
+  unstatedTimes,
+} from "./ledgerSearch.ts";
+
+/** What one counter has counted in some time, and what has really flowed. */
+export type WrongCounter = { readonly isExport: boolean; readonly ownWh: bigint; readonly realWh: bigint };
+
+/** `until` is the interval by which the ledger has all readings of the time. */
+export type WrongMeter = { readonly counters: readonly WrongCounter[]; readonly until: number };
+
+/** A neighbour's energy in one direction and one interval. */
+type Traded = { withHomeWh: bigint; charged: bigint; withSupplierWh: bigint };
+
+/** @param isCertain false if only the meter's power may have been wrong */
+export async function findNeighbourTrades(
+  search: LedgerSearch,
+  home: Owner,
+  spans: readonly Span[],
+  meterIn: (time: Span) => Promise<WrongMeter>,
+  isCertain: boolean,
+): Promise<void> {
+  const open = [];
+  for (const neighbour of search.owners.filter((owner) => owner !== home))
+    for (const span of spans)
+      for (const time of await unstatedTimes(search, neighbour, "neighbour-meter", span))
+        open.push({
+          ...time,
+          keys: neighbour.keys,
+          purchases: new Map<number, Traded>(),
+          sales: new Map<number, Traded>(),
+        });
+
+  for (const whole of merged(open)) {
+    const { counters, until } = await meterIn(whole);
+    if (counters.length === 0) continue;
+
+    const neighbours = open.filter(({ from }) => isWithin(whole, from));
+    for await (const block of blocksIn(search, { from: whole.from, to: until }))
+      for (const one of neighbours)
+        for (const line of finalLines(block, one.keys).filter(({ interval }) => isWithin(one, interval)))
+          addLine(line.given === 0n ? one.purchases : one.sales, line, home);
+
+    for (const { part, from, to, purchases, sales } of neighbours)
+      for (const counter of counters) {
+        const { wh, stake } = changeOfTrades(search, part, counter, counter.isExport ? purchases : sales);
+        const known = { from, to, times: [{ from, to }], isSale: !counter.isExport, wh, stake };
+        const proposed = isCertain ? stake : 0n;
+        if (wh !== 0n) addFinding(search.findings, part, { ...known, cause: "neighbour-meter", proposed });
+      }
+  }
+}
+
+function addLine(byInterval: Map<number, Traded>, line: StatementLine, home: Owner): void {
+  const { interval, kind, counterparty, received, given } = line;
+  const sum = byInterval.get(interval) ?? { withHomeWh: 0n, charged: 0n, withSupplierWh: 0n };
+  byInterval.set(interval, sum);
+
+  if (kind === "supplier-bought" || kind === "supplier-fed-in") sum.withSupplierWh += received + given;
+  if (!home.keys.has(counterparty as MemberId)) return;
+  sum.withHomeWh += received + given;
+  sum.charged -= changeOf(line);
+}
+
+/**
+ * Scales a neighbour's trades with the home to the real energy. The supplier takes over the energy that did not exist,
+ * and a trade can grow only by what the neighbour had left for the supplier.
+ */
+function changeOfTrades(
+  search: LedgerSearch,
+  part: Part,
+  { isExport, ownWh, realWh }: WrongCounter,
+  byInterval: ReadonlyMap<number, Traded>,
+): Readonly<Record<"wh" | "stake", bigint>> {
+  const changes = [...byInterval].flatMap(([from, { withHomeWh, charged, withSupplierWh }]) => {
+    if (withHomeWh <= 0n || ownWh <= 0n) return [];
+    const wh = least((withHomeWh * (realWh - ownWh)) / ownWh, greatest(withSupplierWh, 0n));
+    const alone = supplierCharge(search, { from, to: from + 1 }, withHomeWh, !isExport) ?? charged;
+    return { wh, stake: inCurrencyOf(search, part, ((charged - alone) * wh) / withHomeWh, from) };
+  });
+  return { wh: totalOf(changes, ({ wh }) => wh), stake: totalOf(changes, ({ stake }) => stake) };
+}

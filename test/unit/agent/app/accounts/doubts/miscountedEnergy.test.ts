@@ -1,0 +1,120 @@
+/** The bills around a reported meter. The supplier sells at 0.32 and buys at 0.08, and neighbours trade at 0.20. */
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
+import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
+import { periodsToReport } from "../../../../../../agent/core/metering/mismatchPeriods.ts";
+import { DAY_MS } from "../../../../../../agent/core/units.ts";
+import {
+  correction,
+  day,
+  days,
+  ELM,
+  inventedStreet,
+  lateReading,
+  OAK,
+  supplied,
+} from "../../../../../support/accounts/inventedStreet.ts";
+import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
+import { euroPolicy } from "../../../../../support/ledger/testTariff.ts";
+import { keepMismatches } from "../../../../../support/storage/keptMismatches.ts";
+
+const policy = euroPolicy(
+  { supplierPaidBy: "street", timeZone: "UTC" },
+  { intervalMs: DAY_MS, earliest: day(1) },
+);
+
+/** Returns a day on which oak's grid meter counts these kWh, and elm needs some, or has some to spare if negative. */
+function dayWith({ imported = 0, exported = 0 }, elmNeeds = 0) {
+  const [importWh, exportWh, elmWh] = [imported, exported, elmNeeds].map((kWh) => BigInt(1_000 * kWh));
+  const tradedWh = BigInt(
+    1_000 * (elmNeeds > 0 ? Math.min(exported, elmNeeds) : Math.min(imported, -elmNeeds)),
+  );
+  const [from, to] = elmNeeds > 0 ? [OAK, ELM] : [ELM, OAK];
+  const money = { price: 200_000n, paid: 200n * tradedWh, received: 200n * tradedWh, fee: 0n, carbon: 0n };
+  const bought = (member, wh) =>
+    wh > 0n ? supplied(member, wh, { price: 320_000n, amount: 320n * wh }) : [];
+  const fedIn = (member, wh) =>
+    wh > 0n ? supplied(member, wh, { kind: "fed-in", price: 80_000n, amount: 80n * wh }) : [];
+
+  const late = lateReading(days(1, 2), correction(OAK, 0n));
+  late.signed.reading.content.meters = [
+    { meter: 0, resolutionMilliWh: 1, start: [0n, 0n], end: [importWh, exportWh] },
+  ];
+  const residuals = [
+    bought(OAK, importWh - (to === OAK ? tradedWh : 0n)),
+    fedIn(OAK, exportWh - (from === OAK ? tradedWh : 0n)),
+    bought(ELM, elmWh - tradedWh),
+    fedIn(ELM, -elmWh - tradedWh),
+  ].flat();
+  const trades = tradedWh > 0n ? [{ from, to, wh: tradedWh, fuels: [], ...money }] : [];
+  return [{ trades, residuals }, { late: [late] }, {}];
+}
+
+/** Returns what oak's gateway reports about one counter of its grid meter. */
+function reportOf(counter, factor, sinceDay = 1) {
+  const flows = (wh) => ({ importWh: 0, exportWh: 0, [counter]: wh });
+  const times = { sinceMs: day(sinceDay) * DAY_MS, untilMs: day(2) * DAY_MS };
+  const energies = { counted: flows(factor * 1_000), implied: flows(1_000) };
+  return { point: null, meter: 0, role: "grid", cause: { kind: "scale", factor }, ...times, ...energies };
+}
+
+/** Accepts all proposals, and returns the causes that waited and the total of each bill. */
+function billed(blocks, mismatches = [], earlier = []) {
+  return withTemporaryDirectory(async (directory) => {
+    const periods = periodsToReport(mismatches, earlier, { nowMs: day(3) * DAY_MS, intervalMs: DAY_MS });
+    await keepMismatches(directory, [[OAK, ...periods]]);
+    const open = async () =>
+      streetAccounting(await inventedStreet(directory, { blocks, head: { policies: [{ policy }] } }));
+    const order = { period: days(1, 3), corrects: false };
+
+    const { doubts } = (await (await open()).planBills(order)).preview;
+    if (doubts.length > 0)
+      await (await planDecision(await open(), { order, amount: "accept", isAlways: false })).commit();
+    const { bills, commit } = await (await open()).planBills(order);
+    await commit();
+
+    const next = await (await open()).planBills({ period: days(3, 4), corrects: false });
+    assert.equal([next.preview.doubts, next.bills], [[], []], "the next period repeats no doubt");
+    return {
+      waits: doubts.map(({ account, cause }) => `${account} ${cause}`),
+      cents: bills.map(({ bill }) => bill.figures.totalCents),
+    };
+  });
+}
+
+for (const [what, counter, factor, real, elmNeeds] of [
+  ["bought energy that was never generated", "exportWh", 4, { exported: 10 }, 50],
+  ["sold energy that was never consumed", "importWh", 4, { imported: 10 }, -50],
+  ["could have bought more", "exportWh", 0.5, { exported: 20 }, 50],
+])
+  test(`a neighbour who ${what} waits, and both bills end as with a correct meter`, async () => {
+    const counted = Object.fromEntries(Object.entries(real).map(([name, kWh]) => [name, factor * kWh]));
+    assert.equal(await billed(dayWith(counted, elmNeeds), [reportOf(counter, factor)]), {
+      waits: ["0001 scale", "0002 neighbour-meter"],
+      cents: (await billed(dayWith(real, elmNeeds))).cents,
+    });
+  });
+
+test("a neighbour is credited only for what it needed, and a small amount needs no decision", async () => {
+  const { waits, cents } = await billed(dayWith({ exported: 10 }, 15), [reportOf("exportWh", 0.1)]);
+  assert.equal([waits, cents[1]], [["0001 scale"], 15 * 20]);
+});
+
+test("a wrong import counter does not change the feed-in", async () => {
+  const { cents } = await billed(dayWith({ imported: 40, exported: 50 }), [reportOf("importWh", 4)]);
+  assert.equal(cents, [10 * 32 - 50 * 8]);
+});
+
+const BOTH = [reportOf("importWh", 4), reportOf("exportWh", 4, 0)];
+const OF_RELEASE_0_5_0 = [0, 1].map((from) => {
+  return { point: null, meter: 0, role: "grid", cause: "scale", factorPpm: 4_000_000, ...days(from, 2) };
+});
+
+for (const earlier of [[], OF_RELEASE_0_5_0])
+  test(`two wrong counters are each corrected once, with ${earlier.length} periods for the whole meter`, async () => {
+    const { cents } = await billed(dayWith({ imported: 40, exported: 80 }), BOTH, earlier);
+    assert.equal(cents, [10 * 32 - 20 * 8]);
+  });
+
+test.run();
