@@ -20,6 +20,7 @@ export const DOUBT_CAUSES = [
   "after-community",
   "awaited-readings",
   "metering-difference",
+  "moved",
   "no-prices",
   "no-market-prices",
   "no-answer",

@@ -13,11 +13,12 @@ import type { BankDetails, BankDetailsByAccount } from "../../../config/stored/b
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import { dayOf, type Valuation } from "../books/movement.ts";
+import { decisionsToday } from "../doubts/statedDoubts.ts";
 import { nullIfLost } from "./billFiles.ts";
 import { dividedFee } from "./dividedDraft.ts";
 import { taxesOf } from "./figures.ts";
 import { RECENT_MS } from "./issuedSeries.ts";
-import { isLedgerLine } from "./lineOrigin.ts";
+import { isDecision, isLedgerLine } from "./lineOrigin.ts";
 import { amountOf, CANCELLATION, cancellingLines, type Line } from "./ownLines.ts";
 import { type Calendar, issuedPart, type Part, ratesFor } from "./runParts.ts";
 import { taxDetailsOf } from "./taxDetails.ts";
@@ -150,10 +151,12 @@ export function lackingLines(
     part.hasInferredTerms,
   );
 
-  // A cancellation leaves the adjustments, and only their tax rate can change.
+  // Only the tax rate of an adjustment or a decision can change. A cancellation leaves only the adjustments.
   const asCharge = ({ adjustment: _, ...line }: Line): Line => ({ ...line, kind: "adjustment" });
-  const adjustments = subtract(adjustmentsToday(bill, inputs).map(asCharge), [
-    ...bill.figures.lines.filter(isEntered).map(asCharge),
+  const isInForce = (line: Line) => isEntered(line) || (isDecision(line) && bill.cancels === undefined);
+  const added = [...adjustmentsToday(bill, inputs), ...decisionsToday(part, redraft)];
+  const adjustments = subtract(added.filter(isInForce).map(asCharge), [
+    ...bill.figures.lines.filter(isInForce).map(asCharge),
     ...carried.filter(({ kind }) => kind === "adjustment"),
   ]);
 

@@ -4,14 +4,18 @@
  * @source docs/reference/doubts.md, "Causes"
  */
 
+import type { DoubtCause } from "../../../api/printed/doubts.ts";
 import { totalOf } from "../../../base/totalOf.ts";
 import { greatest } from "../../../core/integers.ts";
+import { microCoinsOf } from "../../../core/market/coins.ts";
 import { HOUSE } from "../../../core/market/siteAccount.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import { MAIN_METERING_POINT, meteringPointIdOf } from "../../../core/membership/meteringPoints.ts";
 import { oldestOpen } from "../../../core/metering/coverage.ts";
 import { isLargeDifference } from "../../../core/site/largeDifference.ts";
 import { holderAt } from "../../../core/site/tenancy.ts";
+import type { Part } from "../bills/runParts.ts";
+import { limitedEnergyIn } from "../lateEntries.ts";
 import { siteLateExcess } from "../lateExcess.ts";
 import { type LateShare, lateShares } from "../site/balances.ts";
 import type { DailySummary } from "../site/dailySummary.ts";
@@ -19,9 +23,10 @@ import type { OpenAccounts } from "../site/openAccounts.ts";
 import { ALL_TIME, daysIn, eventsOf, type SiteAccounts, staysIn, summariesIn } from "../site/siteAccounts.ts";
 import { type Run, sumOf, type Tally } from "../site/tally.ts";
 import { findMissingMarketPrices, findMissingPrices } from "./doubtfulPrices.ts";
-import { addFinding, type Findings, merged } from "./findings.ts";
+import { addFinding, type Finding, type Findings, isWithin, merged } from "./findings.ts";
 import {
   asPeriod,
+  chargeFor,
   type LedgerSearch,
   ledgerSearch,
   type Owner,
@@ -33,13 +38,40 @@ import {
 } from "./ledgerSearch.ts";
 import { findLimitedEnergy } from "./limitedEnergy.ts";
 import { findMiscountedEnergy } from "./miscountedEnergy.ts";
+import { withMovedTimes } from "./movedTimes.ts";
 import { findUnsettledGaps } from "./unsettledGaps.ts";
 
-export async function siteFindings(
-  { keeper, siteAccounts }: Pick<OpenAccounts, "keeper" | "siteAccounts">,
-  source: SearchedSource,
-  run: SearchedRun,
-): Promise<Findings> {
+type Site = Pick<OpenAccounts, "keeper" | "siteAccounts">;
+
+/** These causes change nothing for a tenant who pays a fixed price for what the own meter has counted. */
+const OF_LEDGER_PRICES: readonly DoubtCause[] = [
+  "metering-difference",
+  "late-price",
+  "no-prices",
+  "no-market-prices",
+];
+/** The amounts of these causes are the price of their energy. */
+const OF_ENERGY: readonly DoubtCause[] = ["above-rating", "export-above-rating", "unsettled-gap"];
+
+export async function siteFindings(site: Site, source: SearchedSource, run: SearchedRun): Promise<Findings> {
+  const findings = await withMovedTimes(site.siteAccounts, source, run, searchSite.bind(null, site));
+  return new Map([...findings].map(([part, own]) => [part, own.flatMap((one) => atOwnPrice(part, one))]));
+}
+
+/** With `basis: registers`, the house bears every difference between the ledger and the fixed price. */
+function atOwnPrice({ settings }: Part, finding: Finding): readonly Finding[] {
+  const { cause, wh, isSale = false } = finding;
+  if (settings.basis !== "registers") return [finding];
+  if (OF_LEDGER_PRICES.includes(cause)) return [];
+  if (!OF_ENERGY.includes(cause) || wh === null) return [finding];
+
+  const lacking = cause === "above-rating" ? -wh : greatest(wh, -wh);
+  const stake = chargeFor(lacking, microCoinsOf(settings.price ?? "0"), isSale);
+  return [{ ...finding, stake, proposed: stake }];
+}
+
+async function searchSite(site: Site, source: SearchedSource, run: SearchedRun): Promise<Findings> {
+  const { keeper, siteAccounts } = site;
   const owners = [...siteAccounts.points.keys()].map(
     (point): Owner => ({
       keys: new Set([point]),
@@ -50,16 +82,27 @@ export async function siteFindings(
   if (search === null) return new Map();
 
   for (const limited of eventsOf(siteAccounts, "limited")) findLimitedEnergy(search, limited);
-  for (const span of merged(search.scopes))
-    for (const day of daysIn(siteAccounts, asPeriod(span))) findMeteringDifference(search, siteAccounts, day);
+  for (const day of merged(search.scopes).flatMap((span) => daysIn(siteAccounts, asPeriod(span)))) {
+    findMeteringDifference(search, siteAccounts, day);
+    if (!day.hasLimits) await findLimitsInBlocks(search, site, day);
+  }
   await findGaps(search, siteAccounts);
-  await findLatePrices(search, { keeper, siteAccounts });
+  await findLatePrices(search, site);
 
   const named = new Map([...siteAccounts.points].map(([id, { name }]) => [name, ownerOf(search, id)]));
   await findMiscountedEnergy(search, keeper.place.dataDirectory, (name) => named.get(name));
   await findMissingPrices(search);
   await findMissingMarketPrices(search);
   return search.findings;
+}
+
+/** The summary of an earlier release lacks the limited energy, so it comes from the blocks that are left. */
+async function findLimitsInBlocks(search: LedgerSearch, { keeper }: Site, day: DailySummary): Promise<void> {
+  const first = Math.max(day.first, search.ledger.base.height + 1);
+  if (first > day.last) return;
+  for await (const { block } of keeper.blocks(first, day.last))
+    for (const limited of limitedEnergyIn(block))
+      if (isWithin(day, limited.booked)) findLimitedEnergy(search, limited);
 }
 
 /** The house bears the difference while a meter is silent, so only the shares of the other points count. */
@@ -90,10 +133,7 @@ function findMeteringDifference(search: LedgerSearch, { tenancies }: SiteAccount
 }
 
 /** A point behind a main meter pays the house's own price, so only late energy from the supplier can have an excess. */
-async function findLatePrices(
-  search: LedgerSearch,
-  site: Pick<OpenAccounts, "keeper" | "siteAccounts">,
-): Promise<void> {
+async function findLatePrices(search: LedgerSearch, site: Site): Promise<void> {
   const { siteAccounts } = site;
   const isFromSupplier = ({ event, account }: LateShare) => event.against !== "house" && account !== HOUSE;
   for (const period of search.held

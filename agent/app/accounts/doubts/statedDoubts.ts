@@ -13,36 +13,45 @@ import type { Line } from "../bills/ownLines.ts";
 import type { Part } from "../bills/runParts.ts";
 import { CAUSE_TEXTS } from "./causeMessages.ts";
 
-/** A correction keeps the decisions of the bill that it replaces, and adds those that are new. */
+/** A correction keeps the decisions of the bill that it replaces. It repeats one only if a move has taken that back. */
 export function statedDoubts({ kept }: Part, decided: readonly DecidedDoubt[] = []): Pick<Bill, "doubts"> {
   const before = kept?.doubts ?? [];
+  const inForce = decided.some(({ cause }) => cause === "moved") ? [] : before;
   const doubts = [
     ...before,
-    ...decided.filter((one) => !before.some((other) => isDeepStrictEqual(one, other))),
+    ...decided.filter((one) => !inForce.some((other) => isDeepStrictEqual(one, other))),
   ];
   return doubts.length === 0 ? {} : { doubts };
 }
 
 /** Returns the lines of a part's decisions. They have the form of adjustments, which every release keeps off the ledger. */
-export function decisionLines(
-  { kept, settings }: Part,
-  { doubts = [], taxDetails, style }: Bill,
-): readonly Line[] {
-  const added = doubts.slice(kept?.doubts?.length ?? 0).filter(({ cents }) => cents !== 0);
+export function decisionLines(part: Part, draft: Bill): readonly Line[] {
+  const { doubts = [], style } = draft;
+  const added = doubts.slice(part.kept?.doubts?.length ?? 0).filter(({ cents }) => cents !== 0);
   return [
-    ...(kept?.figures.lines.filter(isDecision) ?? []),
+    ...decisionsToday(part, draft),
     ...added.map(
       ({ cause, isSale, cents }): Line => ({
         kind: "adjustment",
         wh: 0,
         cents,
         microCoins: `${BigInt(cents) * microCoinsPerCent(style)}`,
-        taxPercent: isSale
-          ? saleTaxPercentOf(settings, "sold", taxDetails?.status ?? "private")
-          : taxPercentOf(settings, "adjustment"),
+        taxPercent: rateOf(part, draft, isSale),
         ...(isSale && { isSale }),
         adjustment: { number: DECISION, text: CAUSE_TEXTS[style.language][cause][0] },
       }),
     ),
   ];
+}
+
+/** Returns the lines of an issued bill's decisions, each with the tax rate that applies to it today. */
+export function decisionsToday(part: Part, draft: Bill): readonly Line[] {
+  const lines = part.kept?.figures.lines.filter(isDecision) ?? [];
+  return lines.map((line) => ({ ...line, taxPercent: rateOf(part, draft, line.isSale) }));
+}
+
+function rateOf({ settings }: Part, { taxDetails }: Bill, isSale = false): number {
+  return isSale
+    ? saleTaxPercentOf(settings, "sold", taxDetails?.status ?? "private")
+    : taxPercentOf(settings, "adjustment");
 }

@@ -105,6 +105,8 @@ export type DailySummaryHead = Period & {
   readonly carry: bigint | null;
   /** Missing in the summaries of earlier releases, whose tallies are not divided by price. */
   readonly hasPrices?: true;
+  /** Missing in merged summaries, and in those of earlier releases, which have no `limited` events. */
+  readonly hasLimits?: true;
 };
 
 export type DailySummary = DailySummaryHead & {
@@ -182,6 +184,7 @@ export class DailySummaryBuilder {
       charged: Object.fromEntries(charged),
       carry: this.#carry,
       hasPrices: true,
+      hasLimits: true,
       tallies: () => tallies,
     };
   }

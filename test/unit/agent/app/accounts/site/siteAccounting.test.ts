@@ -119,7 +119,7 @@ test("a plan compares the bills with the ledger, and lists the items of each bil
     const { site } = await open();
     const posted = { supplier: 3_004_000n, fees: 2_004_000n, rounding: 1_004_000n };
     const summaries = site.siteAccounts.summaries.map((one) =>
-      one.from === BEGIN ? { ...one, posted, days: undefined } : one,
+      one.from === BEGIN ? { ...one, posted, days: undefined, hasLimits: true } : one,
     );
     const keeper = { place: site.keeper.place, states: () => site.keeper.states(), splitAt: (same) => same };
     const accounting = await open({ keeper, siteAccounts: { ...site.siteAccounts, summaries } });
