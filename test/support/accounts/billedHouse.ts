@@ -142,7 +142,7 @@ export function agentOver(past: HistoryGateway): LocalApi {
     block: past.ledger.block,
     blocks: (range: BlockRange) => blockRun(store, range),
     frames: async () => null,
-    status: async () => ({ ledger: { ...past.state, base: store.base }, settlement: {} }),
+    status: async () => ({ ledger: { ...past.state, base: store.base }, settlement: {}, notices: [] }),
     dso: () => past.settle(1).then(() => ({ nextAdminSequence: lastSequence(past.state, GRID_ADMIN) + 1 })),
   } as unknown as LocalApi;
 }

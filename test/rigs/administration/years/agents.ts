@@ -85,6 +85,9 @@ export class Agents {
       now: new Date(this.#nowMs()).toISOString(),
       settlement: {},
       sync: { behindBy: 0 },
+      notices: [],
+      neighbours: [],
+      routes: { dependsOn: [] },
       ledger: { ...ledger.state, base: store.base },
     });
     return { ...agent, status } as unknown as LocalApi;
