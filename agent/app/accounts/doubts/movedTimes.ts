@@ -1,5 +1,5 @@
 /**
- * Judges a billed time again after a late move has changed which flats an account held in it. The account's next bill
+ * Judges a billed time again after a late move has changed which flats or which home an account held in it. The account's next bill
  * or correction takes back the earlier decisions, and gets the doubts that the time has now.
  *
  * @source docs/reference/doubts.md, "A late move"
@@ -14,15 +14,20 @@ import { withTenancy } from "../../../core/site/tenancy.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
 import type { Part } from "../bills/runParts.ts";
 import { eventsOf, type SiteAccounts, staysIn } from "../site/siteAccounts.ts";
+import { householdOf, type StreetAccounts } from "../street/streetAccounts.ts";
+import { movesBefore, withMoves } from "../street/tenancies.ts";
 import { addFinding, type Findings } from "./findings.ts";
 import type { SearchedRun, SearchedSource } from "./ledgerSearch.ts";
 
 /** An issued bill whose time is judged again, and the part whose new bill answers for it. */
 type Reopened = { readonly bill: Bill; readonly part: Part };
 
+/** Returns the start of an account's first bill whose time a move has changed since it was judged, or infinity. */
+type FirstMoved = (account: string) => Promise<number>;
+
 /** Searches a run as if the bills that a move has changed had never been issued. */
 export async function withMovedTimes(
-  siteAccounts: SiteAccounts,
+  firstMoved: FirstMoved,
   source: SearchedSource,
   run: SearchedRun,
   search: (source: SearchedSource, run: SearchedRun) => Promise<Findings>,
@@ -32,7 +37,7 @@ export async function withMovedTimes(
   );
   const reopened: Reopened[] = [];
   for (const own of groupsOf(added, ({ account }) => account))
-    reopened.push(...(await reopenedBills(siteAccounts, source, own)));
+    reopened.push(...(await reopenedBills(firstMoved, source, own)));
 
   // A correction is searched like a first bill, and a first bill answers for the time before it that has no bill.
   const numbers = new Set(reopened.map(({ bill }) => bill.number));
@@ -56,13 +61,11 @@ export async function withMovedTimes(
   return findings;
 }
 
-/** @param parts those of one account's new bills, in order */
-async function reopenedBills(
+export async function firstMovedOnSite(
   siteAccounts: SiteAccounts,
-  { issued, since, genesis }: SearchedSource,
-  parts: readonly [Part, ...Part[]],
-): Promise<readonly Reopened[]> {
-  const [{ account, settings }] = parts;
+  { issued }: SearchedSource,
+  account: string,
+): Promise<number> {
   const entries = issued.current(account);
   const newest = entries.toSorted((one, other) => one.number - other.number).at(-1);
   const { height = Infinity } = (newest && (await issued.load(newest))?.ledger) ?? {};
@@ -72,9 +75,39 @@ async function reopenedBills(
   const before = { ...siteAccounts, tenancies: known.reduce(withTenancy, siteAccounts.opening.tenancies) };
   const stays = (site: SiteAccounts, time: Period) =>
     staysIn(site, time).filter((one) => one.account === account);
-  let start =
+  return (
     entries.find((entry) => !isDeepStrictEqual(stays(before, entry), stays(siteAccounts, entry)))?.from ??
-    Infinity;
+    Infinity
+  );
+}
+
+export async function firstMovedInStreet(
+  street: StreetAccounts,
+  { issued }: SearchedSource,
+  account: string,
+): Promise<number> {
+  const entries = issued.current(account);
+  const newestFirst = entries.toSorted((one, other) => other.number - one.number);
+
+  // A bill records the moves that concern the time before its end.
+  for (const entry of entries) {
+    const { moves = [] } = (await issued.load(newestFirst.find(({ to }) => to >= entry.to) ?? entry)) ?? {};
+    const then = { ...street, households: withMoves(street.households, moves, street.genesis.intervalMs) };
+    const [known, now] = [then, street].map((one) => movesBefore(householdOf(one, account), entry.to));
+    if (!isDeepStrictEqual(known, now)) return entry.from;
+  }
+  return Infinity;
+}
+
+/** @param parts those of one account's new bills, in order */
+async function reopenedBills(
+  firstMoved: FirstMoved,
+  { issued, since, genesis }: SearchedSource,
+  parts: readonly [Part, ...Part[]],
+): Promise<readonly Reopened[]> {
+  const [{ account, settings }] = parts;
+  const entries = issued.current(account);
+  let start = await firstMoved(account);
 
   const reopened: Reopened[] = [];
   for (const entry of entries.toReversed()) {

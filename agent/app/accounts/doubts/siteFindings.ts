@@ -38,7 +38,7 @@ import {
 } from "./ledgerSearch.ts";
 import { findLimitedEnergy } from "./limitedEnergy.ts";
 import { findMiscountedEnergy } from "./miscountedEnergy.ts";
-import { withMovedTimes } from "./movedTimes.ts";
+import { firstMovedOnSite, withMovedTimes } from "./movedTimes.ts";
 import { findUnsettledGaps } from "./unsettledGaps.ts";
 
 type Site = Pick<OpenAccounts, "keeper" | "siteAccounts">;
@@ -54,7 +54,8 @@ const OF_LEDGER_PRICES: readonly DoubtCause[] = [
 const OF_ENERGY: readonly DoubtCause[] = ["above-rating", "export-above-rating", "unsettled-gap"];
 
 export async function siteFindings(site: Site, source: SearchedSource, run: SearchedRun): Promise<Findings> {
-  const findings = await withMovedTimes(site.siteAccounts, source, run, searchSite.bind(null, site));
+  const firstMoved = firstMovedOnSite.bind(null, site.siteAccounts, source);
+  const findings = await withMovedTimes(firstMoved, source, run, searchSite.bind(null, site));
   return new Map([...findings].map(([part, own]) => [part, own.flatMap((one) => atOwnPrice(part, one))]));
 }
 

@@ -30,6 +30,7 @@ import { roundingShareOf, withRoundingShare } from "../bills/runRounding.ts";
 import { byAccount } from "../books/accountRecords.ts";
 import { taxedAdjustments } from "../books/adjustmentTax.ts";
 import { addToScan, type BlockScan, openScan } from "../doubts/blockScan.ts";
+import { firstMovedInStreet, withMovedTimes } from "../doubts/movedTimes.ts";
 import { streetFindings } from "../doubts/streetFindings.ts";
 import { localText } from "../site/siteAccounts.ts";
 import { addOpeningDifferences, pendingByEnd } from "./billedDifferences.ts";
@@ -88,7 +89,10 @@ export async function planStreetBills(
     draft: (parts: readonly Part[], period: Period, compared: readonly Part[]) =>
       drafts(street, issued, parts, { ...request, period, compared }, payments, answers),
     decisions: await readDecisions(modules.dataDirectory),
-    findDoubts: (planned) => streetFindings(street, answers, source, planned),
+    findDoubts: (planned) =>
+      withMovedTimes(firstMovedInStreet.bind(null, street, source), source, planned, (searched, run) =>
+        streetFindings(street, answers, searched, { ...planned, ...run }),
+      ),
   };
   // The period is checked even if it has no charges, so that the refusal names the source to bill from.
   // Earlier releases could bill an unregistered time, and such a bill can still be corrected.

@@ -360,6 +360,38 @@ withStreet(
   },
 );
 
+for (const corrects of [false, true])
+  withStreet(
+    `a move that is dated afterwards takes a decision to the new household, by ${corrects ? "a correction" : "the next bill"}`,
+    {
+      blocks: [
+        { residuals: [supplied(OAK, 10_000n)] },
+        { ...limited({ overRating: 5_000n }, 2), residuals: [supplied(OAK, 10_000n)] },
+        { residuals: [supplied(ELM, 10_000n)] },
+        { residuals: [supplied(ELM, 10_000n)] },
+        { residuals: [supplied(ELM, 10_000n)] },
+      ],
+      households: SUCCESSION,
+    },
+    async ({ run, decide, change }) => {
+      await decide(1, 4, "accept");
+      await (await run(1, 4)).commit();
+      const moves = [{ former: "0001", next: "0002", atMs: day(2) * DAY_MS }];
+      change({ households: withMoves(SUCCESSION, moves, DAY_MS) });
+
+      const order = { period: corrects ? days(1, 4) : days(4, 5), corrects };
+      assert.equal((await run(0, 0, order)).doubts, ["0001 moved null 160", "0002 above-rating 5000 -160"]);
+      await decide(0, 0, "accept", { order });
+      const { bills, commit } = await run(0, 0, order);
+      assert.equal(
+        bills.map(({ figures }) => figures.dueCents),
+        [300, corrects ? 440 : 740],
+      );
+      await commit();
+      assert.equal((await run(corrects ? 4 : 5, 6)).doubts, []);
+    },
+  );
+
 const lateJump = counted(1, 2, 0n, 50_000n);
 lateJump.late[0].correction.basis = limited({ overRating: 5_000n }).adjustments[0].basis;
 
