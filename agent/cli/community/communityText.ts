@@ -54,7 +54,9 @@ export function importLines(
     ...(check === null ? [] : checkLines(check, settings)),
     ...notes.map((note) => `note: ${note}`),
     ...faults.map((fault) => `prevents bills: ${fault}`),
-    ...doubts.map(({ text }) => `doubtful: ${text}; a bill waits for your decision unless its amount is small`),
+    ...doubts.map(
+      ({ text }) => `doubtful: ${text}; a bill waits for your decision unless its amount is small`,
+    ),
     changedBills.length > 0 &&
       `note: the values of bill ${listed(changedBills)} change; \`edso bill --correct\` replaces them, and otherwise the next bill makes up for it`,
     oldBills.length > 0 &&
