@@ -14,6 +14,7 @@ export const DOUBT_CAUSES = [
   "neighbour-meter",
   "unreadable-reports",
   "unsettled-gap",
+  "settled-gap",
   "long-gap",
   "missing-blocks",
   "late-price",

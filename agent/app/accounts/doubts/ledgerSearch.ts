@@ -110,27 +110,19 @@ export function ownerOf({ owners }: LedgerSearch, member: MemberId): Owner | und
  * account's next bill, unless a bill has stated it since.
  */
 export async function unstatedTimes(
-  { source, scopes }: LedgerSearch,
+  search: LedgerSearch,
   owner: Owner,
   cause: DoubtCause,
   span: Span,
 ): Promise<readonly (Span & { readonly part: Part })[]> {
-  const { issued, genesis } = source;
   const found = [];
   for (const { account, ...stay } of owner.staysIn(span)) {
-    const own = scopes.filter(({ part }) => part.account === account);
+    const own = search.scopes.filter(({ part }) => part.account === account);
     const [next] = own;
     if (next === undefined) continue;
 
-    const recent = issued
-      .current(account)
-      .filter(({ to }) => to > stay.from && (next.to - to) * genesis.intervalMs < RECENT_MS);
-    const stated = (await Promise.all(recent.map(issued.load)))
-      .flatMap((bill) => bill?.doubts ?? [])
-      .flatMap((doubt) => (doubt.cause === cause && doubt.times) || [])
-      .map(({ fromMs, toMs }) =>
-        asPeriod({ from: fromMs / genesis.intervalMs, to: toMs / genesis.intervalMs }),
-      );
+    const recent = recentBills(search, account, stay.from);
+    const stated = (await statedIn(search, account, cause, stay.from)).flatMap(({ times }) => times);
     const open = without(asPeriod(stay), stated);
 
     for (const scope of own) {
@@ -139,6 +131,28 @@ export async function unstatedTimes(
     }
   }
   return found;
+}
+
+/** Returns the doubts with a cause that an account's recent bills after an interval state, with their exact times. */
+export async function statedIn(search: LedgerSearch, account: string, cause: DoubtCause, after: number) {
+  const { issued, genesis } = search.source;
+  const spanOf = ({ fromMs, toMs }: Readonly<Record<"fromMs" | "toMs", number>>) =>
+    asPeriod({ from: fromMs / genesis.intervalMs, to: toMs / genesis.intervalMs });
+
+  const bills = await Promise.all(recentBills(search, account, after).map(issued.load));
+  return bills.flatMap((bill) =>
+    (bill?.doubts ?? []).flatMap((doubt) =>
+      bill && doubt.cause === cause ? { bill, doubt, times: (doubt.times ?? []).map(spanOf) } : [],
+    ),
+  );
+}
+
+/** Returns an account's bills that end after an interval, and within 400 days of its next one. */
+function recentBills({ source: { issued, genesis }, scopes }: LedgerSearch, account: string, after: number) {
+  const end = scopes.find(({ part }) => part.account === account)?.to ?? Infinity;
+  return issued
+    .current(account)
+    .filter(({ to }) => to > after && (end - to) * genesis.intervalMs < RECENT_MS);
 }
 
 /** Yields the blocks that settle a span, with the differences of the final settlement. */

@@ -5,17 +5,22 @@
  * @source docs/reference/doubts.md, "Causes"
  */
 
+import type { Bill } from "../../../api/printed/bills.ts";
 import { totalOf } from "../../../base/totalOf.ts";
 import { supplierPayerUnder } from "../../../core/ledger/state/policyInForce.ts";
 import type { MeterRole } from "../../../core/membership/meterRoles.ts";
+import { microCoinsPerCent } from "../bills/figures.ts";
 import { without } from "../bills/runParts.ts";
+import { ALL_TIME } from "../site/siteAccounts.ts";
 import type { Run } from "../site/tally.ts";
-import { addFinding, type Span } from "./findings.ts";
+import { addFinding, merged, overlapsOf, type Span } from "./findings.ts";
 import {
   asPeriod,
+  inCurrencyOf,
   type LedgerSearch,
   type Owner,
   policyIn,
+  statedIn,
   supplierCharge,
   unstatedTimes,
 } from "./ledgerSearch.ts";
@@ -90,6 +95,37 @@ export async function findUnsettledGaps(
         proposed: stake,
         times: [time],
       });
+    }
+  }
+
+  await findSettledSince(search, settled, since);
+}
+
+/** A meter swap that is reported late can settle a gap after a bill has stated a decision about it. */
+async function findSettledSince(
+  search: LedgerSearch,
+  { owner, runs }: SettledRuns,
+  oldest: number,
+): Promise<void> {
+  const lengthOf = (spans: readonly Span[]) => totalOf(spans, ({ from, to }) => BigInt(to - from));
+  const accounts = new Set(owner.staysIn(ALL_TIME).map(({ account }) => account));
+  const since = Math.max(oldest, merged(runs)[0]?.from ?? Infinity);
+  const lastOf = ({ figures }: Bill) => figures.toMs / search.source.genesis.intervalMs - 1;
+
+  for (const account of accounts) {
+    for (const { bill, doubt, times } of await statedIn(search, account, "unsettled-gap", since)) {
+      const decided = BigInt(doubt.cents) * microCoinsPerCent(bill.style);
+      for (const span of overlapsOf(times, runs))
+        for (const { part, ...time } of await unstatedTimes(search, owner, "settled-gap", span)) {
+          const stake = inCurrencyOf(
+            search,
+            part,
+            (-decided * lengthOf([time])) / lengthOf(times),
+            lastOf(bill),
+          );
+          const figures = { isSale: doubt.isSale ?? false, wh: null, stake, proposed: stake };
+          addFinding(search.findings, part, { ...time, ...figures, cause: "settled-gap", times: [time] });
+        }
     }
   }
 }

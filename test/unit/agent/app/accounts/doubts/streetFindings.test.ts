@@ -199,6 +199,21 @@ withStreet(
   },
 );
 
+withStreet(
+  "a decided gap that the ledger settles afterwards is taken back, once",
+  { blocks: AROUND_GAP.slice(0, 4) },
+  async ({ run, decide, change }) => {
+    await decide(1, 5, "accept");
+    await (await run(1, 5)).commit();
+
+    change({ blocks: [...AROUND_GAP.slice(0, 4), counted(2, 3, 1_000n, 11_000n), USUAL] });
+    assert.equal((await run(5, 6)).doubts, ["0001 settled-gap null -320"]);
+    await decide(5, 6, "accept");
+    await (await run(5, 6)).commit();
+    assert.equal((await run(6, 7)).doubts, []);
+  },
+);
+
 const CROWNS = {
   supplierPaidBy: "street",
   timeZone: "UTC",
