@@ -3,6 +3,7 @@
 import type { Bill } from "../../../api/printed/bills.ts";
 import type { BillMessages } from "../bills/billMessages.ts";
 import { CAUSE_TEXTS } from "./causeMessages.ts";
+import { takesBack } from "./findings.ts";
 
 const TEXTS = {
   en: {
@@ -25,7 +26,8 @@ const TEXTS = {
 export function decisionRemarks(w: BillMessages, { doubts = [], style, cancels }: Bill): readonly string[] {
   return (cancels === undefined ? doubts : []).map((doubt) => {
     const { cause, wh, cents, decidedBy } = doubt;
-    const kind = decidedBy === "threshold" ? "small" : cents === 0 ? "keep" : cents < 0 ? "credit" : "charge";
+    const isSmall = decidedBy === "threshold" && !takesBack(cause);
+    const kind = isSmall ? "small" : cents === 0 ? "keep" : cents < 0 ? "credit" : "charge";
     const extent = wh === null ? w.span(doubt) : `${w.kwh(wh)} (${w.span(doubt)})`;
     const texts = TEXTS[style.language];
 

@@ -42,6 +42,11 @@ export function addFinding(findings: Findings, part: Part | undefined, added: Fi
   else own[at] = sumOf(before, added);
 }
 
+/** Returns true if a cause reverses an earlier decision, whose amount would otherwise count twice. */
+export function takesBack(cause: DoubtCause): boolean {
+  return cause === "moved" || cause === "settled-gap";
+}
+
 export function isWithin({ from, to }: Span, interval: number): boolean {
   return from <= interval && interval < to;
 }

@@ -11,7 +11,7 @@ import { least } from "../../../core/integers.ts";
 import { microCoinsOf } from "../../../core/market/coins.ts";
 import { centsOf } from "../bills/figures.ts";
 import type { Part } from "../bills/runParts.ts";
-import type { Finding, Findings, Span } from "./findings.ts";
+import { type Finding, type Findings, type Span, takesBack } from "./findings.ts";
 
 export type JudgedDoubts = {
   /** No bill of these accounts may be issued. */
@@ -66,11 +66,11 @@ function byRule({ proposedCents }: Doubt, rule: Decision["always"]): Outcome {
   return rule === undefined || cents === null ? null : { cents, decidedBy: "rule" };
 }
 
-/** A small amount is credited if it favours the household, and is otherwise not charged. */
-function bySize({ settings }: Part, { stake }: Finding): Outcome {
+/** A small amount is credited if it favours the household, and is otherwise charged only to take back a credit. */
+function bySize({ settings }: Part, { cause, stake }: Finding): Outcome {
   const threshold = microCoinsOf(THRESHOLDS[settings.currency ?? ""] ?? "1");
   if (stake === null || stake >= threshold || stake <= -threshold) return null;
-  return { cents: centsOf(least(stake, 0n), settings), decidedBy: "threshold" };
+  return { cents: centsOf(takesBack(cause) ? stake : least(stake, 0n), settings), decidedBy: "threshold" };
 }
 
 function ruleKey({ account, cause }: Readonly<Record<"account" | "cause", string>>): string {

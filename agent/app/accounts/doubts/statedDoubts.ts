@@ -13,10 +13,12 @@ import type { Line } from "../bills/ownLines.ts";
 import type { Part } from "../bills/runParts.ts";
 import { CAUSE_TEXTS } from "./causeMessages.ts";
 
-/** A correction keeps the decisions of the bill that it replaces. It repeats one only if a move has taken that back. */
+/** A correction keeps the decisions of the bill that it replaces. */
 export function statedDoubts({ kept }: Part, decided: readonly DecidedDoubt[] = []): Pick<Bill, "doubts"> {
   const before = kept?.doubts ?? [];
-  const inForce = decided.some(({ cause }) => cause === "moved") ? [] : before;
+
+  // A ledger's billed time is judged again only after a move, which takes back all amounts, even if their sum is 0.
+  const inForce = before.filter(({ cents }) => cents === 0 || kept?.ledger === undefined);
   const doubts = [
     ...before,
     ...decided.filter((one) => !inForce.some((other) => isDeepStrictEqual(one, other))),

@@ -214,6 +214,20 @@ withStreet(
   },
 );
 
+withStreet(
+  "a small credit for a gap that the ledger settles afterwards is taken back too",
+  { blocks: AROUND_GAP.slice(0, 4) },
+  async ({ run, decide, change }) => {
+    await decide(1, 5, -500_000n);
+    await (await run(1, 5)).commit();
+
+    change({ blocks: [...AROUND_GAP.slice(0, 4), counted(2, 3, 1_000n, 11_000n)] });
+    const [bill] = (await run(5, 6)).bills;
+    assert.is(bill.doubts[0].cents, 50);
+    assert.match(documentOf(bill).remarks.join(), /charge €0\.50/);
+  },
+);
+
 const CROWNS = {
   supplierPaidBy: "street",
   timeZone: "UTC",
@@ -404,6 +418,38 @@ for (const corrects of [false, true])
       );
       await commit();
       assert.equal((await run(corrects ? 4 : 5, 6)).doubts, []);
+    },
+  );
+
+for (const [what, overRating, credit] of [
+  ["a decided", 5_000n, 160],
+  ["a small", 2_000n, 64],
+])
+  withStreet(
+    `${what} credit is given once when a move is dated and undone, each with a correction`,
+    {
+      blocks: [
+        { residuals: [supplied(OAK, 10_000n)] },
+        { ...limited({ overRating }, 2), residuals: [supplied(OAK, 10_000n)] },
+        { residuals: [supplied(ELM, 10_000n)] },
+      ],
+    },
+    async ({ run, decide, change }) => {
+      const order = { period: days(1, 4), corrects: true };
+      const duesWith = async (moves) => {
+        change({ households: withMoves(SUCCESSION, moves, DAY_MS) });
+        if ((await run(0, 0, order)).doubts.length > 0) await decide(0, 0, "accept", { order });
+        const { bills, commit } = await run(0, 0, order);
+        await commit();
+        for (const bill of bills)
+          for (const remark of documentOf(bill).remarks) assert.not.match(remark, /^A move.*in your favour/);
+        return bills.map(({ figures }) => figures.dueCents);
+      };
+
+      const move = { former: "0001", next: "0002", atMs: day(2) * DAY_MS };
+      assert.equal(await duesWith([]), [600 - credit, 300]);
+      assert.equal(await duesWith([move]), [300, 600 - credit]);
+      assert.equal(await duesWith([]), [600 - credit, 300]);
     },
   );
 
