@@ -84,7 +84,7 @@ export async function adjust(world: World): Promise<void> {
     "As agreed",
     "--yes",
   ]);
-  world.oracle.adjust(party, from, isCredit ? -cents : cents, day ?? world.today);
+  world.oracle.adjust(party, from, isCredit ? -cents : cents, world.today, day);
 }
 
 /** Writes the bills of an earlier run again, whose blocks may be gone. */

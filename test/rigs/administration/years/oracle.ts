@@ -157,9 +157,11 @@ export class Oracle {
     if (change !== undefined) this.chargeFees(change.from, to);
   }
 
-  /** Adds a charge, or with negative cents a credit, for the bill that begins on a day. */
-  adjust(party: Party, day: string, cents: number, taxDay: string): void {
-    this.#add(startOf(this.#plan, day), party, cents * MICRO_PER_CENT, false, startOf(this.#plan, taxDay));
+  /** Adds a charge, or with negative cents a credit, in today's currency for the bill that begins on a day. */
+  adjust(party: Party, day: string, cents: number, today: string, taxDay = today): void {
+    const isConverted = termsOn(this.#plan, day).currency !== termsOn(this.#plan, today).currency;
+    const micro = cents * MICRO_PER_CENT * (isConverted ? CROWNS_PER_EURO : 1);
+    this.#add(startOf(this.#plan, day), party, micro, false, startOf(this.#plan, taxDay));
   }
 
   /** Adds what a community's grid operator has allocated to a party on a day. Negative energy takes it back. */
