@@ -108,12 +108,15 @@ export function ownerOf({ owners }: LedgerSearch, member: MemberId): Owner | und
 /**
  * Divides the time of a cause among the new bills. A time that was billed before the cause became known goes to the
  * account's next bill, unless a bill has stated it since.
+ *
+ * @param isSale given if the cause concerns only sales or only purchases
  */
 export async function unstatedTimes(
   search: LedgerSearch,
   owner: Owner,
   cause: DoubtCause,
   span: Span,
+  isSale?: boolean,
 ): Promise<readonly (Span & { readonly part: Part })[]> {
   const found = [];
   for (const { account, ...stay } of owner.staysIn(span)) {
@@ -122,7 +125,9 @@ export async function unstatedTimes(
     if (next === undefined) continue;
 
     const recent = recentBills(search, account, stay.from);
-    const stated = (await statedIn(search, account, cause, stay.from)).flatMap(({ times }) => times);
+    const stated = (await statedIn(search, account, cause, stay.from)).flatMap(({ doubt, times }) =>
+      isSale === undefined || isSale === (doubt.isSale ?? false) ? times : [],
+    );
     const open = without(asPeriod(stay), stated);
 
     for (const scope of own) {

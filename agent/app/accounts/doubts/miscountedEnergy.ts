@@ -89,8 +89,10 @@ async function findInPeriods(
       (one.role === "grid" || one.role === period.role);
     const spans = without(spanOf(period), wholeMetersFirst.slice(0, at).filter(isSameCounter).map(spanOf));
 
+    const isExport = directionOf(period);
+
     for (const span of spans)
-      for (const { part, ...unstated } of await unstatedTimes(search, owner, cause, span))
+      for (const { part, ...unstated } of await unstatedTimes(search, owner, cause, span, isExport))
         for (const time of without(asPeriod(unstated), adjustedTimes(search, part)))
           for (const finding of await findingsOf(search, owner, period, time, part))
             addFinding(search.findings, part, finding);
@@ -101,12 +103,17 @@ async function findInPeriods(
       const counted = await countedIn(search, owner, period, time);
       return { counters: wrongCounters(period, counted), until: counted.until };
     };
-    await findNeighbourTrades(search, owner, spans, meterIn, cause !== "direction");
+    await findNeighbourTrades(search, owner, spans, meterIn, { isCertain: cause !== "direction", isExport });
   }
 }
 
 function causeOf({ cause, factorPpm }: MismatchPeriod): Finding["cause"] {
   return cause === "scale" && factorPpm === 0 ? "uncounted" : cause;
+}
+
+/** Returns true if a period concerns only export, false if only import, and undefined if both. */
+function directionOf({ cause, role }: MismatchPeriod): boolean | undefined {
+  return cause === "scale" && role !== "grid" ? role === "generation" : undefined;
 }
 
 /** An adjustment for some days has already corrected them, as earlier releases advised. */
@@ -131,7 +138,8 @@ async function findingsOf(
   const counted = await countedIn(search, owner, period, time);
 
   if (counted.isBehindGridMeter) return [];
-  if (cause === "uncounted" || counted.wh.every((wh) => wh === 0n)) return [{ ...known, ...UNKNOWN_SIZE }];
+  if (cause === "uncounted" || counted.wh.every((wh) => wh === 0n))
+    return [{ ...known, ...UNKNOWN_SIZE, isSale: directionOf(period) ?? false }];
 
   return wrongCounters(period, counted).flatMap(({ isExport: isSale, ownWh: own, realWh: real }) => {
     const side = isSale ? 1 : 0;

@@ -29,18 +29,19 @@ export type WrongMeter = { readonly counters: readonly WrongCounter[]; readonly 
 /** A neighbour's energy in one direction and one interval. */
 type Traded = { withHomeWh: bigint; charged: bigint; withSupplierWh: bigint };
 
-/** @param isCertain false if only the meter's power may have been wrong */
+/** `isCertain` is false if only the meter's power may have been wrong. `isExport` is given for a single counter. */
 export async function findNeighbourTrades(
   search: LedgerSearch,
   home: Owner,
   spans: readonly Span[],
   meterIn: (time: Span) => Promise<WrongMeter>,
-  isCertain: boolean,
+  { isCertain, isExport }: { readonly isCertain: boolean; readonly isExport: boolean | undefined },
 ): Promise<void> {
+  const isSale = isExport === undefined ? undefined : !isExport;
   const open = [];
   for (const neighbour of search.owners.filter((owner) => owner !== home))
     for (const span of spans)
-      for (const time of await unstatedTimes(search, neighbour, "neighbour-meter", span))
+      for (const time of await unstatedTimes(search, neighbour, "neighbour-meter", span, isSale))
         open.push({
           ...time,
           keys: neighbour.keys,

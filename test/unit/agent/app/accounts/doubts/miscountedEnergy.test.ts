@@ -106,6 +106,27 @@ test("a wrong import counter does not change the feed-in", async () => {
   assert.equal(cents, [10 * 32 - 50 * 8]);
 });
 
+test("a counter that is reported after the other one was billed gets its own doubt", () =>
+  withTemporaryDirectory(async (directory) => {
+    const blocks = dayWith({ imported: 40, exported: 200 });
+    const open = async (...mismatches) => {
+      const periods = periodsToReport(mismatches, [], { nowMs: day(3) * DAY_MS, intervalMs: DAY_MS });
+      await keepMismatches(directory, [[OAK, ...periods]]);
+      return streetAccounting(await inventedStreet(directory, { blocks, head: { policies: [{ policy }] } }));
+    };
+    const first = reportOf("importWh", 4);
+    const second = reportOf("exportWh", 4);
+    const order = { period: days(1, 3), corrects: false };
+    await (await planDecision(await open(first), { order, amount: "accept", isAlways: false })).commit();
+    await (await (await open(first)).planBills(order)).commit();
+
+    const { preview } = await (await open(first, second)).planBills({ period: days(3, 4), corrects: false });
+    assert.equal(
+      preview.doubts.map(({ wh, proposedCents }) => [wh, proposedCents]),
+      [[150_000, 150 * 8]],
+    );
+  }));
+
 const BOTH = [reportOf("importWh", 4), reportOf("exportWh", 4, 0)];
 const OF_RELEASE_0_5_0 = [0, 1].map((from) => {
   return { point: null, meter: 0, role: "grid", cause: "scale", factorPpm: 4_000_000, ...days(from, 2) };
