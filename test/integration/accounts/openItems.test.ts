@@ -15,7 +15,7 @@ test("a debit and a payout that come back after the last bill are open again, an
   withTreasurer(
     async ({ ok, sign, use, jumpTo, bills, order, pay, items, owed, configure, edso }) => {
       await configure(`${SETTINGS}dueDays: 1\n`);
-      await use("2026-06-30", { dep2: 300, dep3: -500 });
+      await use("2026-06-30", { dep2: 150, dep3: -250 });
       await jumpTo("2026-07-01");
       await bills("2 3 --from 2026-06 --to 2026-07");
       const debits = await order("debits");
