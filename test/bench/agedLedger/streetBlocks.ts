@@ -1,6 +1,7 @@
 /** Computes and signs the blocks of a street whose members all take part, with the keys in its data directories. */
 
 import { hash } from "node:crypto";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { NO_ITEMS } from "../../../agent/core/consensus/item.ts";
@@ -18,9 +19,10 @@ import {
   type TransactionContent,
   transactionSignBytes,
 } from "../../../agent/core/ledger/state/transaction.ts";
-import { policySignBytes } from "../../../agent/core/membership/policy.ts";
+import { type Policy, policySignBytes } from "../../../agent/core/membership/policy.ts";
 import { readingSignBytes, type SignedReading } from "../../../agent/core/metering/reading.ts";
 import { DAY_SECONDS } from "../../../agent/core/records/timeRange.ts";
+import type { IntervalIndex } from "../../../agent/core/units.ts";
 import { type Height, microCoins, round } from "../../../agent/core/units.ts";
 import { demoPolicy } from "../../../agent/demo/street/policy.ts";
 import type { LedgerService } from "../../../agent/services/ledger/ledger.ts";
@@ -40,9 +42,20 @@ export type StreetKeys = ReadonlyMap<string, Sign>;
 
 export async function loadStreetKeys(street: string, { roster }: LedgerContext): Promise<StreetKeys> {
   const keys = new Map<string, Sign>();
-  for (const name of [GRID_ADMIN, REGULATOR, ...roster.members.map((member) => member.name)])
-    keys.set(name, quickSigner((await loadKeys(join(street, name, "keys"))).ledger));
+  for (const name of [GRID_ADMIN, REGULATOR, ...roster.members.map((member) => member.name)]) {
+    const owner = name === REGULATOR && !existsSync(join(street, name)) ? GRID_ADMIN : name;
+    keys.set(name, quickSigner((await loadKeys(join(street, owner, "keys"))).ledger));
+  }
   return keys;
+}
+
+/** Returns the demo's prices for a street with one joint contract, whose bills have no doubt about sharing. */
+export function jointPolicy(from: IntervalIndex): Policy {
+  const calendar = { timeZone: "UTC", offsets: [{ from, minutes: 0 }], week: [] };
+  return {
+    ...demoPolicy(from),
+    tariff: { currency: "EUR", supplierPaidBy: "street", ...calendar, mix: [], dated: null },
+  };
 }
 
 /** How blocks differ from the usual ones. */
@@ -151,7 +164,7 @@ function dueContent(
 ): TransactionContent | null {
   const last = state.policies.at(-1)!.policy;
   if (last.to - state.nextInterval <= INTERVALS_A_DAY) {
-    const policy = { ...demoPolicy(last.to), version: last.version + 1 };
+    const policy = { ...(last.tariff ? jointPolicy : demoPolicy)(last.to), version: last.version + 1 };
     return { kind: "policy", signed: { policy, signature: keys.get(REGULATOR)!(policySignBytes(policy)) } };
   }
   if (state.height % PAYMENT_EVERY !== PAYMENT_EVERY - 1) return null;

@@ -7,6 +7,8 @@ import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts"
 import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { renderConfig } from "../../../agent/config/settings/template.ts";
 import { saveDirectory } from "../../../agent/config/stored/directoryFiles.ts";
+import { SINCE } from "../../../agent/core/membership/contracts.ts";
+import { intervalIndex } from "../../../agent/core/units.ts";
 import { gatewayConfig, layOutStreet } from "../../../agent/demo/street/setup.ts";
 import { DEFAULT_STREET } from "../../../agent/demo/street/street.ts";
 import { LedgerService } from "../../../agent/services/ledger/ledger.ts";
@@ -15,7 +17,7 @@ import { DEPENDENCIES } from "../../rigs/chaos/simulatedMeters.ts";
 import { memoryOutbox } from "../../support/fakes/memoryOutbox.ts";
 import { memberNamed } from "../../support/ledger/chainBuilder.ts";
 import { streetAt } from "../../support/storage/streetAt.ts";
-import { commitNext, INTERVALS_A_DAY, loadStreetKeys, type Variation } from "./streetBlocks.ts";
+import { commitNext, INTERVALS_A_DAY, jointPolicy, loadStreetKeys, type Variation } from "./streetBlocks.ts";
 
 export const GATEWAY = "dep1";
 export const INTERVAL_MS = 900_000;
@@ -29,6 +31,8 @@ export async function layOutAged(
   days: number,
   protocolVersion = PROTOCOL_VERSION,
 ): Promise<void> {
+  const startTakesMs = -(days * INTERVALS_A_DAY + 1) * INTERVAL_MS;
+  const first = intervalIndex(Math.floor((Date.now() + startTakesMs) / INTERVAL_MS) + 1);
   const options = {
     gateways: members,
     intervalSeconds: INTERVAL_MS / 1000,
@@ -37,9 +41,9 @@ export async function layOutAged(
     plan: DEFAULT_STREET,
     dataDir: street,
     protocolVersion,
+    ...(protocolVersion >= SINCE.communities && { policy: jointPolicy(first) }),
   } as const;
-  const [place] = (await layOutStreet(options, DEPENDENCIES, -(days * INTERVALS_A_DAY + 1) * INTERVAL_MS))
-    .places;
+  const [place] = (await layOutStreet(options, DEPENDENCIES, startTakesMs)).places;
   const config = {
     ...gatewayConfig(place!, join(street, "line")),
     listen: ["/ip4/127.0.0.1/tcp/0"],
