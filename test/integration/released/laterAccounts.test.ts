@@ -31,7 +31,9 @@ test("give the same answers for a community that has undone its changes", () =>
   withUnpacked("0.4.0/later-history.tar.br", (directory) => assertSameAnswers(join(directory, "history"))));
 
 test("give the same answers for a community that has closed a year and erased a member", () =>
-  withUnpacked("0.5.0/later-years.tar.br", (directory) => assertSameAnswers(join(directory, "years"))));
+  withUnpacked("0.5.0/later-years.tar.br", (directory) =>
+    assertSameAnswers(join(directory, "years"), withErasure),
+  ));
 
 test("include each rare kind of bill, and bills whose blocks are pruned", () =>
   withUnpacked(RARE_ARCHIVE, async (directory) => {
@@ -47,6 +49,18 @@ test("include each rare kind of bill, and bills whose blocks are pruned", () =>
       for (const kind of kinds) assert.ok(found.includes(kind), `${name} has no bill of the kind ${kind}`);
     }
   }));
+
+/** Release 0.5.0 brought the erased member back in the drafts of corrections, which must now be without him. */
+function withErasure(answers: unknown): unknown {
+  const erased = { "Ben Example": "", "2 Oak Road, 12345 Exampletown": "", "A key for Ben Example": "…" };
+  const erase = (draft) =>
+    JSON.parse(JSON.stringify(draft), (_, value) =>
+      typeof value === "string" && Object.hasOwn(erased, value) ? erased[value] : value,
+    );
+  return JSON.parse(JSON.stringify(answers), (_, value) =>
+    value?.standing === "new" ? erase(value) : value,
+  );
+}
 
 /** @param binding returns the part of the recorded answers that must still hold */
 async function assertSameAnswers(directory: string, binding = (answers: unknown) => answers): Promise<void> {
