@@ -20,10 +20,10 @@ import {
 } from "../../core/ledger/transactions/validateTransaction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { baseHeight } from "../../core/membership/epoch.ts";
-import { intervalAt, intervalEndMs } from "../../core/metering/interval.ts";
+import { intervalAt, intervalEndMs, intervalStartMs } from "../../core/metering/interval.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import { type ReadingRefusal, validateReading } from "../../core/metering/validate.ts";
-import { type Height, unixMs } from "../../core/units.ts";
+import { type Height, type UnixMs, unixMs } from "../../core/units.ts";
 import { accept, ignore, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import { readWire, type WireRefusal } from "../../core/wire/envelope.ts";
 import { readNewer } from "../../core/wire/newerTopic.ts";
@@ -259,9 +259,15 @@ function validateReceivedVote(
   }
 
   // A vote that is fetched from a neighbour may be from a gateway that has stopped since.
-  if (!isFetched) modules.presence?.note(senderOf(message), modules.clock.nowMs());
+  if (!isFetched)
+    modules.presence?.note(senderOf(message), isLateCommit ? settledUntilMs(modules) : modules.clock.nowMs());
   modules.onVote(message);
   return accept(message);
+}
+
+/** Gossip can repeat a COMMIT for the head after its voter has stopped, so it shows no more than a reading in that block. */
+function settledUntilMs({ ledger }: InboxModules): UnixMs {
+  return intervalStartMs(ledger.state.nextInterval, ledger.next.genesis.intervalMs);
 }
 
 /** Returns true for a height beyond the next one, whose voters are not known yet. */

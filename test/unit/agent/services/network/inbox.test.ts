@@ -3,7 +3,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { signBytesOf } from "../../../../../agent/core/consensus/message.ts";
-import { hashOf } from "../../../../../agent/core/hash.ts";
+import { hashOf, ZERO_HASH } from "../../../../../agent/core/hash.ts";
 import { blockHash, encodeBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
 import type { LedgerContext } from "../../../../../agent/core/ledger/state/context.ts";
 import { contractsOf, NEWEST_PROTOCOL_VERSION } from "../../../../../agent/core/membership/contracts.ts";
@@ -17,6 +17,7 @@ import { encodeNewer } from "../../../../../agent/core/wire/newerTopic.ts";
 import type { Received, Transport } from "../../../../../agent/ports/transport.ts";
 import { refusalCounter } from "../../../../../agent/services/base/refusals.ts";
 import { LedgerService } from "../../../../../agent/services/ledger/ledger.ts";
+import { heardMembers } from "../../../../../agent/services/network/heardMembers.ts";
 import { inbox } from "../../../../../agent/services/network/inbox.ts";
 import { publisher } from "../../../../../agent/services/network/publisher.ts";
 import { readingPool } from "../../../../../agent/services/pools/readingPool.ts";
@@ -40,7 +41,13 @@ const INTERVAL_MS = 900_000;
 const SKEW_MS = 2_000;
 
 /** Returns the inbox of dep1, which treats every vote under its own key as foreign. */
-function judgeOf(context: LedgerContext, clock: FakeClock, onForeign = () => {}, inProgress = 1) {
+function judgeOf(
+  context: LedgerContext,
+  clock: FakeClock,
+  onForeign = () => {},
+  inProgress = 1,
+  presence = undefined,
+) {
   const logger = eventLog();
   const ledger = new LedgerService({
     context,
@@ -59,6 +66,7 @@ function judgeOf(context: LedgerContext, clock: FakeClock, onForeign = () => {},
     refusals: refusalCounter(clock, logger),
     self: memberNamed(context, "dep1").id,
     heard: nothingHeard(),
+    presence,
     isForeign: () => true,
     onForeign,
     onVote: () => {},
@@ -141,6 +149,40 @@ function withNewcomers(known: Electors): Electors {
   const isNew = ({ id }: Electors[number]) => !known.some((one) => one.id === id);
   return [...testContext(4).voters.voters.filter(isNew), ...known];
 }
+
+const online = suite("inbox, who is online");
+
+online("a repeated COMMIT for the head does not show that its voter is still online", () => {
+  const context = testContext(2, { firstInterval: intervalIndex(1_900_000) });
+  const { chainId, epoch, voters } = context.voters;
+  const voter = memberNamed(context, "dep2").id;
+  const unsigned = {
+    kind: "commit",
+    height: height(1),
+    round: round(0),
+    blockHash: ZERO_HASH,
+    held: [],
+    voter,
+  } as const;
+  const signature = signMessage(secretKeyOf("dep2"), signBytesOf(unsigned, chainId, epoch));
+  const bytes = encodeVoteMessage({ ...unsigned, signature }, chainId, voters);
+
+  const seen = [1, 2].map((inProgress) => {
+    const clock = new FakeClock(1_900_002 * INTERVAL_MS);
+    const presence = heardMembers(clock, INTERVAL_MS);
+    const { kind } = judgeOf(
+      context,
+      clock,
+      () => {},
+      inProgress,
+      presence,
+    )({ channel: "votes", bytes, peerId: "peer" });
+    return `${kind} ${presence.isHeard(voter)}`;
+  });
+  assert.equal(seen, ["accept true", "accept false"]);
+});
+
+online.run();
 
 const far = suite("inbox, votes far ahead");
 
