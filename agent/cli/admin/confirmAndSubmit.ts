@@ -21,8 +21,8 @@ import { wrapped } from "../shared/terminal/text.ts";
 /** More waiting transactions than this are counted instead of listed. */
 const MAX_LISTED = 8;
 
-/** Options that {@link withSubmitOptions} adds. */
-export type SubmitFlags = { readonly yes?: boolean; readonly wait?: boolean };
+/** Options that {@link withSubmitOptions} adds, and `again` for a change that is meant to equal an earlier one. */
+export type SubmitFlags = { readonly yes?: boolean; readonly wait?: boolean; readonly again?: boolean };
 
 type Submitter = Signing & {
   readonly gateway: SigningGateway;
@@ -58,7 +58,8 @@ export async function confirmAndSubmit(
   const { flags, dependencies } = submitter;
   const changes = await listChanges(submitter.gateway.agent);
   const gateway = withChangesBehindGap(submitter.gateway, changes);
-  for (const { content } of transactions) if (typeof content !== "function") refuseRepeat(gateway, content);
+  for (const { content } of transactions)
+    if (typeof content !== "function" && flags.again !== true) refuseRepeat(gateway, content);
   printLines(submitter, waitingLines({ ...submitter, gateway }, changes));
   const upgrade = await includedUpgrade(gateway, transactions);
   if (upgrade !== null) showUpgrade(submitter, upgrade);

@@ -2,9 +2,9 @@
 
 import { Command, Option } from "commander";
 import { billingLedger } from "../../app/accounts/billingLedger.ts";
-import { parsePaymentText } from "../../app/accounts/books/reservedTexts.ts";
 import { readHouseholds } from "../../app/accounts/street/households.ts";
 import { householdOf, isStreet, readStreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
+import { dateOfReason, UNDATED_REASON } from "../../app/accounts/street/streetPayments.ts";
 import { checkTypedPayment, type SignedPayment } from "../../app/accounts/street/typedPayment.ts";
 import { ledgerOf } from "../../app/admin/signingStreet.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
@@ -13,7 +13,7 @@ import { headState } from "../../app/ledger/reader/states.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { isNamedAccount, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
 import { coinsWithUnit, payableCoins, shortCoins } from "../../core/market/coins.ts";
-import { MAX_REASON_CHARACTERS, PAYMENT_REASON, paymentText } from "../../core/market/payment.ts";
+import { paymentText } from "../../core/market/payment.ts";
 import { isMemberId, shortName } from "../../core/membership/address.ts";
 import { type MicroCoins, microCoins } from "../../core/units.ts";
 import { thousandsWarnings } from "../../input/numberTypo.ts";
@@ -34,9 +34,8 @@ type Flags = AdminFlags & {
   readonly account: string;
   readonly paidIn?: string;
   readonly paidOut?: string;
-  readonly reason: string;
+  readonly reason?: string;
   readonly reverses?: string;
-  readonly again?: boolean;
 };
 
 const GROUP_DIGITS = 3;
@@ -47,7 +46,7 @@ export function paymentCommand(dependencies: CliDependencies): Command {
     .requiredOption("--account <name>", `a household, or one of ${NAMED_ACCOUNTS.join(", ")}`)
     .addOption(new Option("--paid-in <amount>", "amount received; credits the account").conflicts("paidOut"))
     .option("--paid-out <amount>", "amount paid out; debits the account")
-    .requiredOption("--reason <text>", "description; permanently visible to every member")
+    .option("--reason <text>", "the bank's date, as in 2027-02-03; any other text is not recorded")
     .option("--reverses <sequence>", "number of the payment to reverse")
     .option("--again", "record it although the account has an equal payment");
   return withSigning(command).action((flags: Flags) => pay(flags, dependencies));
@@ -55,7 +54,9 @@ export function paymentCommand(dependencies: CliDependencies): Command {
 
 async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
   const amount = amountOf(flags);
-  const reason = reasonOf(flags);
+  // Every member can read the ledger, so it gets only the date.
+  const typed = flags.reason?.trim() ?? "";
+  const reason = dateOfReason(typed) ?? UNDATED_REASON;
   const booksBack =
     flags.reverses === undefined
       ? null
@@ -79,6 +80,7 @@ async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
       `account    ${account.shown}`,
       `change     ${coinsWithUnit(amount, currency)}`,
       paymentText(content, amount),
+      ...(typed === "" || typed === reason ? [] : ["the reason's text is not recorded, because every member could read it"]),
     ],
     outcome,
   };
@@ -162,22 +164,4 @@ function checkGrouping(
 function fractionWarnings(amount: MicroCoins, currency: string | null): readonly string[] {
   if (currency === null || payableCoins(amount, minorDigits(currency)) === amount) return [];
   return [`${coinsWithUnit(amount, currency)} has more decimal places than a bill shows`];
-}
-
-function reasonOf(flags: Flags): string {
-  const reason = flags.reason.trim().normalize();
-  if (reason.length > MAX_REASON_CHARACTERS)
-    throw usageError(
-      `--reason has ${reason.length} characters`,
-      `use at most ${MAX_REASON_CHARACTERS} characters`,
-    );
-
-  const checked = parsePaymentText(reason);
-  if (!("value" in checked)) throw usageError(`--reason: ${checked.message}`, checked.fix);
-
-  if (PAYMENT_REASON.test(reason)) return reason;
-  throw usageError(
-    `invalid --reason ${JSON.stringify(reason)}`,
-    'use one line of printable text, such as "January"',
-  );
 }

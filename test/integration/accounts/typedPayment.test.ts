@@ -27,8 +27,9 @@ test("a payment is recorded once, however it arrived first, and takes the bills'
         assert.match((await type("7", reason)).error, "SIGNING_REPEATED");
       assert.is((await type("7", "2026-03-02, cash")).exit, 0, "another day's payment is another payment");
       assert.is((await type("7", "cash", "--again")).exit, 0);
+      assert.is((await type("7", "cash", "--again")).exit, 0, "also while an equal one waits for its block");
       await billed.nextBlock();
-      assert.is(owed()[0], -2_100);
+      assert.is(owed()[0], -2_800);
 
       assert.match((await type("1", "2062-03-01, cash")).error, "2062-03-01, is not from");
     },

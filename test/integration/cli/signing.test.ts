@@ -113,7 +113,7 @@ test("reports a transaction that took the number while the question was open", (
 
 test("lists the accepted changes, and signs again or dismisses only refused ones", () =>
   withOffice({}, async (office) => {
-    const payment = ["admin", "payment", "--account", "dep1", "--paid-in", "1", "--reason", "May"];
+    const payment = ["admin", "payment", "--account", "dep1", "--paid-in", "1"];
     const refused = await run(office, [...payment, "--reverses", "9", ...AS_ADMIN, "--yes"]);
     assert.match(refused.error, "PAYMENT_NOT_OPEN");
     assert.match((await run(office, ["changes"])).out, "no changes");
@@ -121,7 +121,7 @@ test("lists the accepted changes, and signs again or dismisses only refused ones
     await run(office, [...issue(3), "--out", office.file("a.tx")]);
     assert.is((await run(office, ["submit", office.file("a.tx")])).error, "");
     const { out } = await run(office, ["changes"]);
-    assert.match(out, /waiting {2}1 .*May.*expected .*waiting {2}issue 3 /s);
+    assert.match(out, /waiting {2}1 .*paid in.*expected .*waiting {2}issue 3 /s);
     for (const args of [["dismiss"], ["sign", ...AS_ADMIN]]) {
       assert.match((await run(office, ["changes", ...args, out.slice(0, 8)])).error, "CHANGE_NOT_REFUSED");
       for (const wrong of [[], ["1"], ["--all", out.slice(0, 8)]])

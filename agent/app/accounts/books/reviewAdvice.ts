@@ -51,7 +51,7 @@ export function paymentCommand(
   if (kind === "community")
     return `edso community payment ${account} --paid-${cents > 0 ? "out" : "in"} ${amount}`;
   if (kind === "street")
-    return `edso admin payment --account ${account} --paid-${cents > 0 ? "out" : "in"} ${amount} --reason Correction`;
+    return `edso admin payment --account ${account} --paid-${cents > 0 ? "out" : "in"} ${amount}`;
   const [from, to] = cents > 0 ? [account, "cash"] : ["cash", account];
   return `edso site book ${amount} --from ${from} --to ${to} --text Correction`;
 }

@@ -31,6 +31,9 @@ export type StreetPayment = {
   readonly date: string | null;
 };
 
+/** The reason of a payment that was entered without the bank's date. The ledger allows no empty reason. */
+export const UNDATED_REASON = "entered manually";
+
 const RETURNED = "returned";
 const DATED_REASON = /^(\d{4}-\d\d-\d\d)(?:, (.*))?$/;
 
@@ -103,7 +106,7 @@ export function billPaymentOf(
   // Only edso's own mark is left out, so that a person's text cannot turn into a reserved one.
   const [, date, rest] = DATED_REASON.exec(reason) ?? [];
   const text = rest === RETURNED ? date : reason;
-  return text ? { ...row, text } : row;
+  return text && text !== UNDATED_REASON ? { ...row, text } : row;
 }
 
 /** A payout that came back is a refund with the opposite sign, so that the household's credit is open again. */

@@ -1,5 +1,5 @@
 /**
- * Checks a household's payment that the GridAdmin signs with a reason of its own, on any gateway of the street.
+ * Checks a household's payment that the GridAdmin signs with a command, on any gateway of the street.
  *
  * @source docs/guides/accounts-commands.md, "Record a payment"
  */

@@ -139,9 +139,14 @@ test("issues coins to a member by name", () =>
       assert.is(run.code, 0, run.error);
       assert.match(run.error, /warning: --(amount|paid-in) 1.200 is read as 1.2; .* write 1200\n/);
     }
-    for (const reason of ["Billed outside the ledger", "2027-01-31, entry reversed"]) {
-      const { error } = await ran([...payment.with(5, reason), ...common, "--out", place("reserved.tx")]);
-      assert.match(error, "edso reserves the text");
+    for (const [typed, signed] of [
+      ["Rent of Anna Berg", "entered manually"],
+      ["Billed outside the ledger", "entered manually"],
+      ["2027-01-31, entry reversed", "2027-01-31"],
+    ]) {
+      const { out } = await ran([...payment.with(5, typed), ...common, "--out", place(`${typed}.tx`)]);
+      assert.match(out, "text is not recorded");
+      assert.is((await contentOf(place(`${typed}.tx`))).content.reason, signed);
     }
     for (const coins of ["0", "-1", "1.0000001", "many"]) assert.is((await issue(coins)).code, 64, coins);
     assert.is((await issue("1", "dep9")).code, 64);

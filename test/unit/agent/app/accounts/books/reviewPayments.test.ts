@@ -165,8 +165,8 @@ test("each kind of accounts has its own command for a correcting payment", () =>
     [
       "edso community payment 7 --paid-out 5",
       "edso community payment 7 --paid-in 5",
-      "edso admin payment --account 7 --paid-out 5 --reason Correction",
-      "edso admin payment --account 7 --paid-in 5 --reason Correction",
+      "edso admin payment --account 7 --paid-out 5",
+      "edso admin payment --account 7 --paid-in 5",
       "edso site book 5 --from 7 --to cash --text Correction",
       "edso site book 5 --from cash --to 7 --text Correction",
     ],
