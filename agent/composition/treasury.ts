@@ -21,6 +21,10 @@ export async function openTreasuryIo(dataDirectory: string, running: Running): P
     files,
     line,
     nextRevision,
+    deleteHandedOver: async (source, isStillFormer) => {
+      const { deleteHandedOver } = await import("../app/accounts/treasury/provenHandover.ts");
+      return deleteHandedOver(source, accounts, isStillFormer);
+    },
     bills: billStoresOf(accounts, recordFiles, () => running.clock.nowMs()),
   };
 }

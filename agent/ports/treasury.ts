@@ -59,6 +59,8 @@ export type TreasuryIo = {
    * has changed, or if the stored accounts do not continue the newest revision.
    */
   nextRevision(request: RevisionRequest): Promise<AccountsRevision | null>;
+  /** Deletes this gateway's accounts if the ledger proves that the treasurer has all of them. Returns true if it did. */
+  deleteHandedOver(source: RunningLedger["source"], isStillFormer: () => boolean): Promise<boolean>;
 };
 
 /** Stores the encoded transactions of a handover that waits for its block. */

@@ -11,6 +11,9 @@ import { join } from "node:path";
 import { renameDurably, syncDirectory } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
 
+/** A take-over unpacks the copy here. The folder exists for as long as a take-over runs. */
+export const INCOMING = "accounts-incoming";
+
 const ACCOUNTS = "accounts";
 /** The accounts have this name while they are being deleted. */
 const DELETED = "accounts-deleted";
@@ -22,7 +25,7 @@ const BESIDE_ACCOUNTS = [
   "bill.yaml",
   "mail-password.json",
   "bill-lists",
-  "accounts-incoming",
+  INCOMING,
   "accounts-copy/manifest",
 ];
 

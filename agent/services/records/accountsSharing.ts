@@ -26,6 +26,7 @@ export type Survey = {
 export type AccountsSharing = {
   readonly copies: AccountsCopies;
   readonly fetcher: BillFetcher | null;
+  readonly running: RunningLedger;
   /** Returns true if this gateway has the GridAdmin's signature for the treasurer. */
   isConfirmed(treasurer: Treasurer): Promise<boolean>;
   /** Asks every gateway that is online for its status. */
@@ -44,7 +45,8 @@ type Modules = Omit<DeliveryModules, "bills"> &
   };
 
 export function startSharing({ bills, ...modules }: Modules): AccountsSharing {
-  const server = bills ? new BillServer({ ...modules, bills, running: runningLedger(modules) }) : null;
+  const running = runningLedger(modules);
+  const server = bills ? new BillServer({ ...modules, bills, running }) : null;
   const fetcher = bills && server ? new BillFetcher({ ...modules, bills, server }) : null;
   const copies = new AccountsCopies({ ...modules, server });
   copies.start();
@@ -56,6 +58,7 @@ export function startSharing({ bills, ...modules }: Modules): AccountsSharing {
   return {
     copies,
     fetcher,
+    running,
     stop,
     isConfirmed: async ({ gateway }) =>
       confirms(

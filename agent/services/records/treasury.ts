@@ -49,7 +49,7 @@ export class TreasuryService implements TreasurerApi {
   #isStopping = false;
   #hasFailed = false;
   #unconfirmed: MemberId | null = null;
-  /** The other treasurer whose copy this gateway has found safe. */
+  /** The other treasurer whose copy is safe, if this gateway could not prove that it has everything. */
   #safeSuccessor: MemberId | null = null;
 
   constructor(modules: TreasuryModules) {
@@ -91,7 +91,7 @@ export class TreasuryService implements TreasurerApi {
     return this.#unconfirmed;
   }
 
-  /** True if this gateway still has the accounts, although another has safely taken them over. */
+  /** True if this gateway still has the accounts after a handover, and only its household can decide to delete them. */
   get asksToDeleteAccounts(): boolean {
     const successor = this.#safeSuccessor && this.#successor();
     return successor !== null && successor.gateway === this.#safeSuccessor;
@@ -171,15 +171,22 @@ export class TreasuryService implements TreasurerApi {
     await this.#checkSuccessor();
   }
 
-  /** A gateway that has moved out can ask no holder, so it leaves that question to its household. */
+  /** Deletes a former treasurer's accounts once the successor's copy is safe. What may be lost is left to the household. */
   async #checkSuccessor(): Promise<void> {
-    const { self, ledger } = this.#modules;
+    const { self, ledger, logger } = this.#modules;
     const successor = this.#successor();
+    if (successor === null) this.#safeSuccessor = null;
     if (successor === null || successor.gateway === this.#safeSuccessor) return;
 
     const opened = this.#standing() === "current" ? await this.#open() : undefined;
-    const holders = (await opened?.copies.oneHolder(successor)) ?? [];
-    if (holders.length > 0 || hasMovedOut(ledger.state, self)) this.#safeSuccessor = successor.gateway;
+    if (opened && (await opened.copies.oneHolder(successor)).length > 0) {
+      const isStillFormer = () => this.#successor()?.gateway === successor.gateway;
+      if (await opened.deleteHandedOver(opened.running.source, isStillFormer)) logger.info("accounts.deleted");
+      else this.#safeSuccessor = successor.gateway;
+    } else if (hasMovedOut(ledger.state, self)) {
+      // A gateway that has moved out can ask no holder.
+      this.#safeSuccessor = successor.gateway;
+    }
   }
 
   /** Returns the treasurer if it is another member, and this gateway still has personal data of the accounts. */

@@ -2,6 +2,7 @@
 import { PACKING } from "../../../agent/adapters/records/packing.ts";
 import { recordFiles } from "../../../agent/adapters/records/recordFiles.ts";
 import { billStoresOf } from "../../../agent/app/accounts/delivery/billStores.ts";
+import { deleteHandedOver } from "../../../agent/app/accounts/treasury/provenHandover.ts";
 import { revisionsOf } from "../../../agent/app/accounts/treasury/revisions.ts";
 import { StoredAccounts } from "../../../agent/app/accounts/treasury/storedAccounts.ts";
 import { hasKnownRevisions } from "../../../agent/config/stored/accountsFiles.ts";
@@ -98,6 +99,7 @@ export class MemoryTreasuries {
       this.received.push([name, answer?.length ?? 0]);
       return answer ?? null;
     };
+    const accounts = () => new StoredAccounts(this.directories.get(name)!, chainIdOf(genesis.body));
     const directory = this.deliversBills ? this.directories.get(name) : undefined;
     return {
       ...(directory !== undefined && { bills: this.#billsIn(directory) }),
@@ -107,10 +109,8 @@ export class MemoryTreasuries {
         serve: (handler) =>
           void (handler ? this.#handlers.set(peerId, handler) : this.#handlers.delete(peerId)),
       },
-      nextRevision: (request) => {
-        const accounts = new StoredAccounts(this.directories.get(name)!, chainIdOf(genesis.body));
-        return clock.hold(revisionsOf(accounts, { files, packing: PACKING })(request));
-      },
+      nextRevision: (request) => clock.hold(revisionsOf(accounts(), { files, packing: PACKING })(request)),
+      deleteHandedOver: (source, isStillFormer) => clock.hold(deleteHandedOver(source, accounts(), isStillFormer)),
     };
   }
 }

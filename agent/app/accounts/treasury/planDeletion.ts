@@ -1,5 +1,5 @@
 /**
- * Plans to delete the accounts that a former treasurer's gateway still has.
+ * Plans to delete the accounts that a former treasurer's gateway could not safely delete by itself.
  *
  * @source docs/reference/protocol/treasurer.md, "A former treasurer"
  */
@@ -81,14 +81,11 @@ async function successorOf(street: StreetAccounts): Promise<{ successor: string;
 }
 
 async function doubtsOf(street: StreetAccounts, isCutOff: boolean): Promise<readonly string[]> {
-  // Without records of its own, the gateway has only replaced accounts, or the rest of an interrupted deletion.
-  if (!hasOwnRecords(street.modules.dataDirectory)) return [];
-
   const stored = storedAccountsOf(street);
   const doubts: string[] = [];
-  if (isCutOff)
+  if (isCutOff && hasOwnRecords(stored.directory))
     doubts.push(msg`This gateway has left the street, so it cannot check that a neighbour holds a copy.`);
-  if (!(await isHandoverProven(street, stored))) {
+  if (!(await isHandoverProven(street.ledger.source, stored))) {
     const { lastBill, lastSepaFile } = await stored.numbers();
     doubts.push(
       msg`The ledger does not show that the treasurer has taken over everything from this gateway, which has ${lastBill} bills and ${lastSepaFile} SEPA files. Ask the treasurer whether anything is missing.`,

@@ -1,15 +1,19 @@
 /**
- * Finds out from the ledger whether the present treasurer's accounts continue those of a former one.
+ * Finds out from the ledger whether the present treasurer's accounts continue those of a former one, and deletes
+ * the former one's if they do.
  *
  * @source docs/reference/protocol/treasurer.md, "A former treasurer"
  */
 
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { readKnownRevisions } from "../../../config/stored/accountsFiles.ts";
+import { deleteAccountsFiles, hasOwnRecords, INCOMING } from "../../../config/stored/formerAccountsFiles.ts";
 import type { Hash } from "../../../core/hash.ts";
 import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
 import type { AccountsRevision } from "../../../core/ledger/state/treasurer.ts";
 import { readBlocks } from "../../ledger/reader/blocks.ts";
-import type { StreetAccounts } from "../street/streetAccounts.ts";
+import type { BlockSource } from "../../ledger/source.ts";
 import { digestOf, type StoredAccounts } from "./storedAccounts.ts";
 
 /** About 100 days of quarter hours. A small board reads them within a few minutes. */
@@ -18,13 +22,33 @@ const BLOCKS_PER_READ = 256;
 
 type SignedRevision = { readonly revision: AccountsRevision; readonly isHandover: boolean };
 
+/**
+ * Deletes a former treasurer's accounts if the handover is proven, and returns true if it has done so.
+ *
+ * @param isStillFormer asked last, because the accounts may be handed back while the blocks are read
+ */
+export async function deleteHandedOver(
+  source: BlockSource,
+  stored: StoredAccounts,
+  isStillFormer: () => boolean,
+): Promise<boolean> {
+  if (!(await isHandoverProven(source, stored))) return false;
+  if (existsSync(join(stored.directory, INCOMING)) || !isStillFormer()) return false;
+
+  await deleteAccountsFiles(stored.directory);
+  return true;
+}
+
 /** Returns true if the stored files are those of a revision, and each handover since has installed the newest copy. */
-export async function isHandoverProven(street: StreetAccounts, stored: StoredAccounts): Promise<boolean> {
+export async function isHandoverProven(source: BlockSource, stored: StoredAccounts): Promise<boolean> {
+  // Without records of its own, the gateway has only replaced accounts, or the rest of an interrupted deletion.
+  if (!hasOwnRecords(stored.directory)) return true;
+
   const known = await readKnownRevisions(stored.directory);
   if (known === null) return false;
 
   let later: SignedRevision | null = null;
-  for await (const signed of revisionsNewestFirst(street)) {
+  for await (const signed of revisionsNewestFirst(source)) {
     const { number, digest, copy } = signed.revision;
     // A handover repeats the hash of the copy that it has installed, and has none if it gave anything up.
     if (later?.isHandover && (copy === null || copy !== later.revision.copy)) return false;
@@ -54,12 +78,13 @@ export async function keepingProof(
   if (known !== null && number > 0) await stored.remember(digestOf(known, number, await stored.pieces()));
 }
 
-async function* revisionsNewestFirst({ ledger }: StreetAccounts): AsyncGenerator<SignedRevision, void> {
-  const lowest = Math.max(ledger.base.height, ledger.head.height - MAX_SEARCHED_BLOCKS) + 1;
-  for (let last: number = ledger.head.height; last >= lowest; last -= BLOCKS_PER_READ) {
+async function* revisionsNewestFirst(source: BlockSource): AsyncGenerator<SignedRevision, void> {
+  const { base = 0, height = 0 } = (await source.head()) ?? {};
+  const lowest = Math.max(base, height - MAX_SEARCHED_BLOCKS) + 1;
+  for (let last = height; last >= lowest; last -= BLOCKS_PER_READ) {
     const found: SignedRevision[] = [];
     const first = Math.max(lowest, last - BLOCKS_PER_READ + 1);
-    for await (const { block } of readBlocks(ledger.source, first, last))
+    for await (const { block } of readBlocks(source, first, last))
       for (const { signed, refusal } of block.body.transactions) {
         const { content, signer } = signed.transaction;
         if (content.kind === "treasurer" && refusal === null)

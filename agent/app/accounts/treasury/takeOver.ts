@@ -17,6 +17,7 @@ import {
   UNRECONCILED_FILE,
 } from "../../../config/stored/accountsFiles.ts";
 import { changeAccounts } from "../../../config/stored/accountsStore.ts";
+import { INCOMING } from "../../../config/stored/formerAccountsFiles.ts";
 import { skipBillNumbers } from "../../../config/stored/issuedBillsFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
 import type { AccountsRevision } from "../../../core/ledger/state/treasurer.ts";
@@ -40,9 +41,6 @@ import { confirmTreasurer, hasConfirmation } from "./confirmTreasurer.ts";
 import { unpackCopy } from "./copy.ts";
 import { type Destinations, destinationsOf } from "./destinations.ts";
 import { digestOf, type Numbers, StoredAccounts } from "./storedAccounts.ts";
-
-/** A copy is unpacked here, so that the accounts stay as they are until all of it has arrived. */
-const INCOMING = "accounts-incoming";
 
 export type TakeOverOrder = {
   readonly agent: Pick<LocalApi, "treasurer" | "copyBlock" | "copyHolders">;
@@ -106,6 +104,8 @@ export async function takeOver(
   const isConfirmation = treasurer?.gateway === self && (await continues(own, treasurer.revisions[0]));
   if (isConfirmation && isConfirmed) return null;
   try {
+    // While this folder exists, the agent does not delete a former treasurer's accounts.
+    await makeDirectoryDurably(join(own.directory, INCOMING));
     const plan = await planTakeOver(street, order, view, isConfirmation);
     await order.confirm(plan);
     if (plan.unknownIbans.length > 0)
