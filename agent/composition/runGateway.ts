@@ -42,6 +42,7 @@ import type { AgentModules } from "../services/agentModules.ts";
 import { type Closers, closeAll, openAll } from "../services/base/closers.ts";
 import { Heartbeat } from "../services/heartbeat.ts";
 import { peerTime } from "../services/metering/peerTime.ts";
+import { meetingPolicy } from "../services/network/meetingPolicy.ts";
 import { outboxesInEpoch } from "../services/pools/outboxInEpoch.ts";
 import { startAgent } from "../services/startAgent.ts";
 import { reportStart, type StartReportModules } from "../services/startReport.ts";
@@ -156,7 +157,6 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   const shared = await withAdmission(config, { context, self, clock, logger, ...start });
   const network = networkOf(config, keys.transport, shared);
   const agent = await startAgent({
-    version: VERSION,
     switches: switchesOf(lines),
     meters,
     pointMeters: pointMetersOf(lines, logger),
@@ -176,6 +176,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...RANDOMNESS,
     ...shared,
   });
+  network.follow(agent.ledger);
   closers.push(agent.stop, startTotals(config.dataDirectory, agent, { ...shared, ...disk }));
   await adoptWaiting(config.dataDirectory, agent, await storedAdmissions(config), logger);
   const joining = await startInvitationService(config, agent, { ...shared, ...network }, closers);
@@ -229,6 +230,7 @@ function choicesOf({ dataDirectory, surplus }: Config) {
 function reportsOf({ clock, dataDirectory }: Config) {
   const { isProved, last, systemFailure, systemUndone } = updateReport();
   return {
+    version: VERSION,
     isUpdateProved: isProved,
     lastUpdate: last,
     systemUpdateFailure: systemFailure,
@@ -260,9 +262,9 @@ function networkOf(
 ) {
   const { context, self, clock, logger, onFault } = shared;
   const connector = config.autoConnect ? autoConnectorOf(config, clock, logger) : undefined;
-  const streetSecret = () => streetSecretOf(context.genesis);
+  const { follow, ...secrets } = meetingPolicy();
   const searchSecret = (peerId: string): Uint8Array | null => {
-    const shared = transport.peers().length === 0 ? streetSecret() : null;
+    const shared = transport.peers().length === 0 ? streetSecretOf(context.genesis) : null;
     return shared && listenerSecretOf(shared, peerId);
   };
   const visitorAccess = new GatewayVisitorAccess(config.relays, { clock, logger }, connector, searchSecret);
@@ -270,14 +272,14 @@ function networkOf(
     secretKey,
     visitorAccess,
     ...routesOf(config, clock, logger),
-    autoConnect: connector && { connector, streetSecret },
+    autoConnect: connector && { connector, ...secrets },
     roster: gatewaysOf(context.roster).filter(({ id }) => id !== self.id),
     topicPrefix: `edso/1/${context.roster.chainId}`,
     logger,
     clock,
     onFault,
   });
-  return { transport, visitorAccess };
+  return { transport, visitorAccess, follow };
 }
 
 /**

@@ -24,14 +24,18 @@ const FIRST_DIAL_MS = { lower: 2_000, higher: 8_000 } as const;
 /** The pause between two dials is this share of the time for which the neighbour has been missing. */
 const PAUSE = { share: 1 / 8, leastMs: 3_000, mostMs: 600_000 } as const;
 const MAX_DIALS = 4;
-/** Each key costs its own announcements, and one neighbour is enough to obtain the street's secret. */
-const MAX_PAIR_KEYS = 8;
+/** Each key costs its own announcements, so further missing neighbours take turns. Each dials once within a turn. */
+const PAIR_KEYS = { most: 8, turnMs: 2 * PAUSE.mostMs } as const;
+/** Replacing an SD card takes at least this long, and a restart or a short outage does not. */
+const RESTORE_MS = 3_600_000;
 
 /** What a transport needs for automatic connections. */
 export type AutoConnectSetup = {
   readonly connector: Pick<AutoConnector, "listen" | "dial" | "announce" | "renewals" | "status" | "stop">;
-  /** Returns null while this gateway does not know the street's secret. */
+  /** Returns null while this gateway does not know the street's secret, and once a former member knows it too. */
   readonly streetSecret: () => Uint8Array | null;
+  /** Returns the street's secret if this neighbour's backup may name none of the present members. */
+  readonly restoredSecret?: (peerId: string) => Uint8Array | null;
 };
 
 /** Options of {@link MeetingKeeper}. */
@@ -125,16 +129,17 @@ export class MeetingKeeper {
     return { sinceMs, nextDialAtMs: sinceMs + delayMs };
   }
 
-  /** Listens under the street's secret. A gateway that lacks it listens for single neighbours instead. */
+  /** Listens under the street's secret. A gateway that may not use it listens for single neighbours instead. */
   #listen(): void {
     const { connector, node, streetSecret, clock } = this.#options;
     const sought = [...this.#missing].filter(([, { sinceMs }]) => clock.monotonicMs() >= sinceMs);
     const street = sought.length === 0 ? null : streetSecret();
     const wanted = new Map(
       street === null
-        ? sought
-            .slice(0, MAX_PAIR_KEYS)
-            .map(([peerId, missing]) => [peerId, this.#pairSecret(peerId, missing)])
+        ? inTurn(sought, clock.monotonicMs()).map(([peerId, missing]) => [
+            peerId,
+            this.#pairSecret(peerId, missing),
+          ])
         : [[this.#selfPeerId, street]],
     );
 
@@ -159,14 +164,18 @@ export class MeetingKeeper {
   }
 
   async #dial(peerId: string, missing: Missing): Promise<void> {
-    const { streetSecret, clock, logger } = this.#options;
+    const { streetSecret, restoredSecret, clock, logger } = this.#options;
     missing.dialling = new AbortController();
     const { signal } = missing.dialling;
 
-    // A neighbour that is not found under the street's secret may lack that secret.
+    // A former member can pose as the listener of the street's secret and so learn the caller's address. After a
+    // removal, that secret is therefore only the last resort for a neighbour that may have been restored.
+    const mayBeRestored = streetSecret() === null && clock.monotonicMs() - missing.sinceMs >= RESTORE_MS;
+    const lastResort = (mayBeRestored && restoredSecret?.(peerId)) || null;
     let failure = await this.#dialUnder(streetSecret(), peerId, signal);
-    if (failure?.reason === "not-found" && !signal.aborted)
-      failure = await this.#dialUnder(this.#pairSecret(peerId, missing), peerId, signal);
+    for (const shared of [this.#pairSecret(peerId, missing), lastResort])
+      if (failure?.reason === "not-found" && !signal.aborted)
+        failure = await this.#dialUnder(shared, peerId, signal);
     if (failure === null) logger.debug("peer_punched", { peerId });
     else if (!signal.aborted) logger.debug("peer_punch_failed", { peerId, reason: failure.message });
 
@@ -206,4 +215,11 @@ export class MeetingKeeper {
     missing.pairSecret ??= otherKey === undefined ? null : pairSecretOf(secretKey, otherKey);
     return missing.pairSecret;
   }
+}
+
+/** Returns the neighbours for which the gateway listens now. The turns count from when the first one went missing. */
+function inTurn(sought: readonly [string, Missing][], nowMs: number): readonly [string, Missing][] {
+  const turn = Math.floor((nowMs - (sought[0]?.[1].sinceMs ?? nowMs)) / PAIR_KEYS.turnMs);
+  const first = (turn % Math.ceil(sought.length / PAIR_KEYS.most)) * PAIR_KEYS.most;
+  return sought.slice(first, first + PAIR_KEYS.most);
 }

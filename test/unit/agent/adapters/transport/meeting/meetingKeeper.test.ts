@@ -9,6 +9,7 @@ import {
 } from "../../../../../../agent/adapters/transport/meeting/meetingKeeper.ts";
 import { peerIdOf } from "../../../../../../agent/adapters/transport/peerId.ts";
 import { toHex } from "../../../../../../agent/core/bytes.ts";
+import { listenerSecretOf } from "../../../../../../agent/core/membership/meetingSecrets.ts";
 import type { MeetingFailure } from "../../../../../../agent/ports/transport.ts";
 import { eventLog } from "../../../../../support/fakes/eventLog.ts";
 import { FakeClock } from "../../../../../support/fakes/fakeClock.ts";
@@ -51,6 +52,7 @@ function home(index: number, neighbours: readonly number[], streetSecret: Uint8A
   const keeper = new MeetingKeeper({
     connector,
     streetSecret: () => world.streetSecret,
+    restoredSecret: () => SECRET,
     node: { peerId: peerIdAt(index) },
     secretKey: seedAt(index),
     members: { peerIds },
@@ -190,6 +192,34 @@ test("a gateway without the street's secret listens for single neighbours, until
   await bert.clock.advance(2_000);
   assert.is(bert.listening.size, 1);
   assert.equal(reaches(anna), [true, false]);
+});
+
+test("without the street's secret, every one of many missing neighbours finds the gateway within an hour", async () => {
+  const neighbours = Array.from({ length: 20 }, (_, at) => at + 2);
+  const anna = home(1, neighbours, null);
+  const callers = neighbours.map((index) => home(index, [1]));
+  const found = new Set();
+  for (const one of [anna, ...callers]) one.result = "not-found";
+
+  for (let minute = 0; minute < 60; minute += 1) {
+    for (const one of [anna, ...callers]) await one.clock.advance(MINUTE_MS);
+    assert.ok(anna.listening.size <= 8);
+    for (const caller of callers)
+      if (caller.dials.splice(0).some(({ secret }) => anna.listening.has(secret))) found.add(caller);
+  }
+  assert.is(found.size, 20);
+});
+
+test("after a removal, the street's secret is used only to call a neighbour that may have been restored", async () => {
+  const anna = home(1, [2], null);
+  const underStreetSecret = (index: number) => toHex(listenerSecretOf(SECRET, peerIdAt(index)));
+  const hasCalled = () => anna.dials.some(({ secret }) => secret === underStreetSecret(2));
+  anna.result = "not-found";
+
+  await anna.clock.advance(59 * MINUTE_MS);
+  assert.is(hasCalled(), false);
+  await anna.clock.advance(12 * MINUTE_MS);
+  assert.equal([hasCalled(), anna.listening.has(underStreetSecret(1))], [true, false]);
 });
 
 test.run();
