@@ -80,7 +80,9 @@ async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
       `account    ${account.shown}`,
       `change     ${coinsWithUnit(amount, currency)}`,
       paymentText(content, amount),
-      ...(typed === "" || typed === reason ? [] : ["the reason's text is not recorded, because every member could read it"]),
+      ...(typed === "" || typed === reason
+        ? []
+        : ["the reason's text is not recorded, because every member could read it"]),
     ],
     outcome,
   };

@@ -21,13 +21,7 @@ const REPLACED = /^accounts-replaced-\d+$/;
 /** Any gateway may have settings and an archive of payments, but only a treasurer has written these. */
 const RECORDS = ["history", "tenants.json", "bank-details.json", "bills", "sepa"];
 /** What belongs to the accounts outside their folder. The manifest has the keys of the encrypted copy. */
-const BESIDE_ACCOUNTS = [
-  "bill.yaml",
-  "mail-password.json",
-  "bill-lists",
-  INCOMING,
-  "accounts-copy/manifest",
-];
+const BESIDE_ACCOUNTS = ["bill.yaml", "mail-password.json", "bill-lists", INCOMING, "accounts-copy/manifest"];
 
 /** Returns true if the accounts in the data directory have any recipient, bill or SEPA file. */
 export function hasOwnRecords(dataDirectory: string): boolean {

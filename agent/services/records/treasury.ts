@@ -181,7 +181,8 @@ export class TreasuryService implements TreasurerApi {
     const opened = this.#standing() === "current" ? await this.#open() : undefined;
     if (opened && (await opened.copies.oneHolder(successor)).length > 0) {
       const isStillFormer = () => this.#successor()?.gateway === successor.gateway;
-      if (await opened.deleteHandedOver(opened.running.source, isStillFormer)) logger.info("accounts.deleted");
+      if (await opened.deleteHandedOver(opened.running.source, isStillFormer))
+        logger.info("accounts.deleted");
       else this.#safeSuccessor = successor.gateway;
     } else if (hasMovedOut(ledger.state, self)) {
       // A gateway that has moved out can ask no holder.

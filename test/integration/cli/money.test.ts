@@ -43,7 +43,10 @@ test("a month's dues are paid, the payment bounces, and statement, block and due
       /dep1;\w+;0,000000;-0,273200;0,000000;0,273200;0,000000\r\n.*dep2;\w+;0,000000;0,080000;0,000000;0,000000;0,080000/,
     );
     const pay = (...words: string[]) => admin("grid-admin", "payment", "--account", "dep1", ...words);
-    const paid = await submitted(office, (await pay("--paid-in", "0.2732", "--reason", "2027-01-05, January")).written);
+    const paid = await submitted(
+      office,
+      (await pay("--paid-in", "0.2732", "--reason", "2027-01-05, January")).written,
+    );
     const [, at] = /took effect in block (\d+)/.exec(paid.out) ?? [];
     assert.match(
       (await read("ledger", "show", `${at}`)).out,
@@ -53,7 +56,10 @@ test("a month's dues are paid, the payment bounces, and statement, block and due
     const back = () => pay("--paid-out", "0.2732", "--reverses", "1");
     await settle(back());
     assert.match((await ask("submit", (await back()).written)).error, "PAYMENT_NOT_OPEN");
-    assert.match(await dues(), /partly settled.*payment 2, .*dep1 -0.273200, payment 1 reversed: entered manually/s);
+    assert.match(
+      await dues(),
+      /partly settled.*payment 2, .*dep1 -0.273200, payment 1 reversed: entered manually/s,
+    );
     assert.match((await read("statement", "--csv")).out, /2027-01-05.*entered manually/s);
     for (const words of [
       ["--reason", "x"],

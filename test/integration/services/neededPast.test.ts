@@ -11,6 +11,7 @@ import { NeededPast } from "../../../agent/services/duties/neededPast.ts";
 import { PAST_FREE_BYTES } from "../../../agent/services/network/backfill.ts";
 import { syncPeers } from "../../../agent/services/network/syncPeers.ts";
 import { FakeClock } from "../../support/fakes/fakeClock.ts";
+import { memoryStatements } from "../../support/fakes/memoryStatements.ts";
 import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
 import { commitPaper, paperLedger, type Wish } from "../../support/ledger/paperLedger.ts";
 import { AGED_BLOCKS, agedStreet, withArchives } from "../../support/streets/agedStreet.ts";
@@ -54,9 +55,10 @@ async function started(holders: readonly string[], empty: readonly string[], str
 const lowestBlock = (street: MemoryStreet, name: string) =>
   memoryStore(street.gateway(name).storeDisk).blockAbove(height(0));
 
-test("a home fetches no block from before the snapshot that precedes its admission", async () => {
+test("a home has every block from its admission on, and none from before it", async () => {
   // The blocks count as young here, so that only the admission can stop a home from fetching them.
   const young = agedStreet({ ...OPTIONS, moreModules: () => ({}) });
+  for (const name of ["dep4", "dep5", "dep6"]) young.gateway(name).storeDisk.statements = memoryStatements();
   const street = await started(["dep1", "dep2", "dep3"], ["dep4", "dep5", "dep6"], young);
   await street.clock.advance(16 * KEEPER_CHECK_MS);
   const { room, ledger: own } = await street.gateway("dep6").agent.status();
@@ -68,7 +70,7 @@ test("a home fetches no block from before the snapshot that precedes its admissi
       joinedAt300: await lowestBlock(street, "dep5"),
       joinedAt520: await lowestBlock(street, "dep6"),
     },
-    { founder: 1, joinedAt300: 256, joinedAt520: 512 },
+    { founder: 1, joinedAt300: 300, joinedAt520: 520 },
   );
   assert.equal([own.height, room?.beginsBeforeAdmission], [AGED_BLOCKS, true]);
 });
@@ -83,13 +85,25 @@ test("a home that could not fetch its own past later does not start from a newer
   assert.is(await lowestBlock(street, "dep5"), 1);
 });
 
+test("a home that has fetched the street from its first block also begins with its admission", async () => {
+  const young = agedStreet({ ...OPTIONS, moreModules: () => ({}) });
+  const street = await started(["dep1", "dep2", "dep3", "dep5"], [], young);
+  await street.clock.advance(16 * KEEPER_CHECK_MS);
+  await street.restart("dep5");
+  const { health } = await street.gateway("dep5").agent.status();
+  await street.stop();
+
+  assert.equal([await lowestBlock(street, "dep3"), await lowestBlock(street, "dep5")], [1, 300]);
+  assert.not.match(JSON.stringify(health.faults), "LEDGER_DAMAGED");
+});
+
 test("only the deputy keeps the old blocks, and gives them to the treasurer's new SD card", async () => {
   const street = await started(["dep2", "dep3", "dep4", "dep5", "dep6"], ["dep1"]);
   await street.clock.advance(16 * KEEPER_CHECK_MS);
   const bases = street.gateways.map(({ name, storeDisk }) => [name, storeDisk.base ?? 0]);
   await street.stop();
 
-  assert.equal(Object.fromEntries(bases), { dep1: 0, dep2: 0, dep3: 512, dep4: 512, dep5: 512, dep6: 512 });
+  assert.equal(Object.fromEntries(bases), { dep1: 0, dep2: 0, dep3: 512, dep4: 512, dep5: 512, dep6: 520 });
   assert.equal(street.gateway("dep1").storeDisk.blocks.slice(0, 512), whole.blocks.slice(0, 512));
 });
 

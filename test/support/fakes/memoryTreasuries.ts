@@ -110,7 +110,8 @@ export class MemoryTreasuries {
           void (handler ? this.#handlers.set(peerId, handler) : this.#handlers.delete(peerId)),
       },
       nextRevision: (request) => clock.hold(revisionsOf(accounts(), { files, packing: PACKING })(request)),
-      deleteHandedOver: (source, isStillFormer) => clock.hold(deleteHandedOver(source, accounts(), isStillFormer)),
+      deleteHandedOver: (source, isStillFormer) =>
+        clock.hold(deleteHandedOver(source, accounts(), isStillFormer)),
     };
   }
 }
