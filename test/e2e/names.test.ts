@@ -89,7 +89,7 @@ test("are readable by founders and later members, and occur in no genesis, trans
         assert.not.match(await readFile(at(file), "latin1"), PLANTED, file);
       for (let block = 1; block <= ledger.height; block++)
         assert.not.match(
-          Buffer.from((await agentOf(later).block(height(block)))!.block).toString("latin1"),
+          Buffer.from((await agentOf(second).block(height(block)))!.block).toString("latin1"),
           PLANTED,
         );
       assert.match(await readFile(at("plain.cbor"), "latin1"), PLANTED);
