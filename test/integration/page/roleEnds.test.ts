@@ -1,6 +1,7 @@
 /**
  * Goes through every route in every role, before and after that role has ended, on a real street and a real site. It
- * searches each answer for a neighbour's reading, balance, name and IBAN. A new route fails until it is in `roles/admitted.ts`.
+ * searches each answer for a neighbour's reading, register, balance, payment, name and IBAN.
+ * A new route fails until it is in `roles/admitted.ts`.
  */
 
 import { randomBytes } from "node:crypto";
@@ -34,6 +35,8 @@ const PLANTED_WH = 7_919;
 const FLOWS = { [`dep5 ${HOUR}`]: [0, PLANTED_WH], [`dep3 ${HOUR}`]: [10_900, 0] } as const;
 /** The two days of trading change only the last two digits of this many euros. */
 const CREDIT = { kind: "issue", to: memberIdOfKey("dep5"), amount: microCoins(6_543_250_000_000n) } as const;
+/** In micro-coins. No other amount has these digits. */
+const PAID = 23_456_789n;
 const SMALL_FLOWS = Object.fromEntries([1, 2, 4, 6].map((home) => [`dep${home} ${HOUR}`, [0, 300] as const]));
 const PLAN = { planted: { ...FLOWS, ...SMALL_FLOWS }, transactions: { "2026-03-31 12:00": CREDIT } };
 
@@ -50,8 +53,9 @@ type Visit = {
   /** Whose guards it passes, before and after the end. */
   readonly role: Role;
   readonly roleAfter?: Role;
-  /** The only routes that may show a planted fact, and that must show it. After the end, none may. */
+  /** The only routes that may show a planted fact, and that must show it, before and after the end. */
   readonly sees?: Tour["found"];
+  readonly seesAfter?: Tour["found"];
   /** Signs in, and returns any further headers. */
   begin(browser: Browser, url: string, files: OwnerFiles): Promise<Record<string, string> | unknown>;
   end(browser: Browser, url: string, files: OwnerFiles): Promise<unknown>;
@@ -66,6 +70,7 @@ function plantedIn(block: Uint8Array, member: string, interval: number, ...numbe
   return {
     reading: [signature, encode(register), new RegExp(`[:,[]-?(${[register, ...numbers].join("|")})[,\\]}]`)],
     balance: [/(?<!\w)6[.,]?543[.,]?2\d\d/],
+    payment: [encode(PAID), /(?<!\d)23[.,]?456789(?!\d)/],
     name: [/Plantedname/],
     iban: [new RegExp(IBAN.replace(/.{4}/g, "$& ?"))],
   };
@@ -132,7 +137,13 @@ async function faultsOf(name: string, visit: Visit, gateway: Gateway, hasFlats =
     const mayBeRefused = hasFlats || visit.roleAfter !== undefined;
     faults.push(
       ...differences(`${name}:`, before, visit.role, visit.sees ?? {}, hasFlats),
-      ...differences(`${name}, ended:`, after, visit.roleAfter ?? "stranger", {}, mayBeRefused),
+      ...differences(
+        `${name}, ended:`,
+        after,
+        visit.roleAfter ?? "stranger",
+        visit.seesAfter ?? {},
+        mayBeRefused,
+      ),
     );
   });
   return faults;
@@ -146,7 +157,7 @@ function differences(who: string, seen: Tour, role: Role, sees: Tour["found"], m
     ...(mayBeRefused
       ? []
       : only(admittedTo(role), seen.admitted).map((route) => `${who} ${route} is closed`)),
-    ...(["reading", "balance", "name", "iban"] as const).flatMap((fact) => [
+    ...(["reading", "balance", "payment", "name", "iban"] as const).flatMap((fact) => [
       ...only(seen.found[fact], sees[fact]).map((route) => `${who} ${route} shows the ${fact}`),
       ...only(sees[fact], seen.found[fact]).map((route) => `${who} ${route} lacks the ${fact}`),
     ]),
@@ -191,6 +202,7 @@ test("in a street, each role sees only its share of a neighbour's data, and none
     await treasurer.edso(["street", "recipient", "0005", "--name", NAME]);
     await treasurer.ok(`sepa details 0005 --iban ${IBAN} --mandate-id M-1 --mandate-date 2025-01-01`);
     await treasurer.bill(30);
+    await treasurer.ok("admin payment --account dep5 --paid-in 23.456789 as grid-admin");
     await street.nextBlock();
 
     const signed = async (line: string) => {
@@ -199,6 +211,7 @@ test("in a street, each role sees only its share of a neighbour's data, and none
     };
     const wholeStreet = {
       balance: ["GET /api/v1/accounts"],
+      payment: ["GET /api/v1/changes"],
       reading: [
         "GET /api/v1/blocks",
         "GET /api/v1/blocks/{height}",
@@ -211,6 +224,7 @@ test("in a street, each role sees only its share of a neighbour's data, and none
       balance: ["GET /page/v1/admin/moves/:account", ...accounts("items", "review", "state")],
       name: accounts("download", "history", "items", "review", "state"),
       iban: accounts("history", "state"),
+      payment: ["GET /page/v1/changes"],
     };
 
     // The treasurer's gateway has all the facts, so every role is tried there.
@@ -227,6 +241,8 @@ test("in a street, each role sees only its share of a neighbour's data, and none
       treasurer: {
         ...OWNER,
         sees: forBills,
+        // The list of what was signed on this gateway has a payment for as long as the ledger has its block.
+        seesAfter: { payment: forBills.payment },
         roleAfter: "owner",
         end: () => signed("street treasurer take-over"),
       },

@@ -4,9 +4,7 @@ import * as assert from "uvu/assert";
 import { allRoutes } from "../../../support/web/allRoutes.ts";
 
 /** The forms in which a fact can appear. A pattern is matched against text, and bytes against any binary data. */
-export type Planted = Readonly<
-  Record<"reading" | "balance" | "name" | "iban", readonly (RegExp | Uint8Array)[]>
->;
+export type Planted = Readonly<Record<string, readonly (RegExp | Uint8Array)[]>>;
 
 /** What turns a route into a request that has an answer. */
 export type Examples = {
@@ -48,8 +46,7 @@ export async function tour(
     if (![401, 403].includes(response.status)) admitted.push(route);
 
     const answer = await wholeAnswer(url, headers, response);
-    for (const [fact, forms] of Object.entries(planted))
-      if (forms.some((form) => contains(answer, form))) found[fact] = [...(found[fact] ?? []), route];
+    for (const fact of factsIn(answer, planted)) found[fact] = [...(found[fact] ?? []), route];
   }
   return { admitted, found };
 }
@@ -88,15 +85,17 @@ async function firstEvent(response: Response): Promise<Buffer> {
   return received;
 }
 
-/** Also searches the bytes that the answer has in hexadecimal or base64. */
-function contains(answer: Buffer, form: RegExp | Uint8Array): boolean {
+/** Returns the planted facts in an answer or a file. It also searches the bytes in its hexadecimal or base64. */
+export function factsIn(answer: Buffer, planted: Planted): readonly string[] {
   const text = answer.toString("latin1");
   const decoded = [
     answer,
     ...(text.match(/[0-9a-f]{32,}/g) ?? []).map((part) => Buffer.from(part, "hex")),
     ...(text.match(/[\w+/-]{32,}/g) ?? []).map((part) => Buffer.from(part, "base64")),
   ];
-  return decoded.some((bytes) =>
-    form instanceof RegExp ? form.test(bytes.toString("latin1")) : bytes.includes(form),
-  );
+  const contains = (form: RegExp | Uint8Array) =>
+    decoded.some((bytes) =>
+      form instanceof RegExp ? form.test(bytes.toString("latin1")) : bytes.includes(form),
+    );
+  return Object.keys(planted).filter((fact) => planted[fact].some(contains));
 }
