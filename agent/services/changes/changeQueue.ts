@@ -49,6 +49,7 @@ import {
   stateOf,
   withoutOld,
   withoutOvertaken,
+  withoutPruned,
   withoutUncompared,
   withRepeats,
   withReplaced,
@@ -66,7 +67,7 @@ const STORE_HEARD_AFTER_MS = 1_000;
 export type ChangeQueueModules = SubmissionModules &
   ScheduleModules & {
     readonly ledger: Pick<LedgerService, "onHeight">;
-    readonly store: Pick<LedgerStore, "block">;
+    readonly store: Pick<LedgerStore, "block" | "base">;
     /** If absent, the changes are kept in memory. */
     readonly changeStore?: ChangeStore;
     readonly transactionPool: Pick<TransactionPool, "add" | "next" | "held" | "onAdded">;
@@ -120,6 +121,11 @@ export class ChangeQueue {
   /** Resolves once the outcomes of all committed blocks are recorded. */
   settled(): Promise<void> {
     return this.#turns.ended();
+  }
+
+  /** Follows the ledger after it was pruned, because a former member's gateway gets no block that would cause this. */
+  forgetPruned(): Promise<void> {
+    return this.#update();
   }
 
   /** Returns the changes that this gateway has accepted, oldest first. */
@@ -285,7 +291,7 @@ export class ChangeQueue {
     const decided = await withOutcomes(marked, { next, state }, store);
     const after = withoutOvertaken(withoutUncompared(decided, uncompared));
     // The ledger gives the same outcomes after a restart, so they are shown even if the write fails.
-    this.#changes = withoutOld(after);
+    this.#changes = withoutOld(withoutPruned(after, store.base));
     for (const [at, change] of after.entries()) {
       if (change.origin === "heard" || change.outcome === before[at]?.outcome) continue;
       if (stateOf(change) === "applied") logger.info("change.applied", fieldsOf(change));

@@ -28,10 +28,7 @@ export function stateOf({ outcome }: Change): ChangeView["state"] {
 
 /** Returns true if money was booked although another gateway booked the same while this change was waiting. */
 export function isDoubled(change: Change): boolean {
-  const { kind } = change.signed.transaction.content;
-  return (
-    change.isSignedAgain && stateOf(change) === "applied" && ["payment", "issue", "accounts"].includes(kind)
-  );
+  return change.isSignedAgain && stateOf(change) === "applied" && booksMoney(change);
 }
 
 /** Returns true if the outcome raises a notice until somebody dismisses it. */
@@ -152,6 +149,12 @@ export function refusedAs(change: Change, code: string): Change {
   return { ...change, outcome: { height: null, code } };
 }
 
+/** Drops the finished bookings of the blocks up to the ledger's base, because they have the neighbours' amounts. */
+export function withoutPruned(changes: readonly Change[], base: number): readonly Change[] {
+  const isPruned = ({ outcome, afterHeight }: Change) => (outcome?.height ?? afterHeight + 1) <= base;
+  return changes.filter((change) => isOpen(change) || !booksMoney(change) || !isPruned(change));
+}
+
 /** Drops the oldest finished changes, and those about which nobody expects a report from this gateway. */
 export function withoutOld(changes: readonly Change[]): readonly Change[] {
   const kept = changes.filter(({ origin, outcome }) =>
@@ -193,4 +196,8 @@ function effectsOf(signed: SignedTransaction): readonly string[] {
     ...steps.flatMap((step) => (step.kind === "book" ? `${step.from} ${step.to} ${step.amount}` : [])),
     ...steps.flatMap((step) => (step.kind === "bill" ? `bill ${step.account} ${step.from} ${step.to}` : [])),
   ];
+}
+
+function booksMoney({ signed }: Change): boolean {
+  return ["payment", "issue", "accounts"].includes(signed.transaction.content.kind);
 }

@@ -81,6 +81,19 @@ test("a batch is stored at once, and is sent as the blocks have room for it", as
   ]);
 });
 
+test("a finished payment leaves the file with its block, and a waiting one stays", async () => {
+  const street = new QueueStreet(5);
+  const { queue, disk, submit } = await started(street);
+  await submit(paid(street, 1, 2));
+  street.commit(street.paid(1));
+  await queue.forgetPruned();
+  assert.is(statesOf(disk.stored), "applied sent");
+
+  street.base = 1;
+  await queue.forgetPruned();
+  assert.is(statesOf(disk.stored), "sent");
+});
+
 test("a start records what happened meanwhile, and offers the rest to the pool without publishing it", async () => {
   const street = new QueueStreet();
   const stored = paid(street, 1, 2).map((signed) => queued(signed, { isSent: true }));
