@@ -6,7 +6,10 @@ import type { IncomingMessage } from "node:http";
 import type { RequestOptions } from "node:https";
 
 /** The default method is POST for a request with a body, and GET otherwise. `hostname` and `port` replace the URL's. */
-export type HttpRequest = Pick<RequestOptions, "ca" | "hostname" | "method" | "port" | "signal"> & {
+export type HttpRequest = Pick<
+  RequestOptions,
+  "ca" | "hostname" | "method" | "port" | "rejectUnauthorized" | "signal"
+> & {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array | undefined;
 };

@@ -58,7 +58,7 @@ export const REQUESTS = {
   PAGE_DOOR_CLOSED: { what: "sign-in is locked after too many incorrect codes or passwords", next: "wait for the time shown, then try again" },
   PAGE_FOREIGN_ORIGIN: { what: "the request comes from a different website", next: "open the web UI at the gateway's own address" },
   PAGE_HOME_ONLY: { what: "the response would show other homes, and this visitor may read only its own home and the street's totals", next: "use an API key for the whole street, such as one from `edso owner key NAME --street`" },
-  PAGE_HTTPS_REQUIRED: { what: "this request needs HTTPS", next: "use https:// with the same host and port, such as https://oak-1.local:80/" },
+  PAGE_HTTPS_REQUIRED: { what: "this request needs HTTPS", next: "use https:// with the same host and port, such as https://oak-1.local:80/, or allow plain HTTP for this API key under My data" },
   PAGE_JOB_GONE: { what: "the web UI no longer has this result or file", next: "check whether your last change was made, and try again" },
   PAGE_LOOK_ONLY: { what: "this visitor may not make changes, or may not read this without signing in", next: "sign in, or use a key from `edso owner key NAME --change`" },
   PAGE_MEASUREMENTS_PRIVATE: { what: "the setup code reads no measurements once the household has a password", next: "ask the household to allow that for a day under My data" },

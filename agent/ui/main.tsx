@@ -3,6 +3,7 @@
 import { signal } from "@preact/signals";
 import { type FunctionComponent, render, type VNode } from "preact";
 import { useLayoutEffect } from "preact/hooks";
+import { HOTSPOT_ADDRESS } from "../core/installation/wifi.ts";
 import { Frame } from "./frame/frame.tsx";
 import { onDemand } from "./frame/onDemand.tsx";
 import { owner, refreshOwner, right } from "./frame/session.ts";
@@ -10,7 +11,6 @@ import { Dashboard } from "./home/dashboard.tsx";
 import { followEvents } from "./home/live.ts";
 import { loadTexts } from "./home/messages.ts";
 import { newRecoveryCode } from "./home/owner.ts";
-import { explainBlockedDownloads } from "./shared/downloads.ts";
 import { loadStyle } from "./shared/loadStyle.ts";
 import { language } from "./shared/locale.ts";
 import { hash, replaceHash, routeParts } from "./shared/route.ts";
@@ -21,6 +21,7 @@ const Accounts = page(
   async () => (await import("./accounts/accountsPage.tsx")).loadAccounts(),
   "/accounts.css",
 );
+const ToHttps = page(async () => (await import("./signIn/httpsPage.tsx")).HttpsPage);
 /** The pages beside the dashboard, by the first part of their route. */
 const PAGES = new Map([
   ["accounts", Accounts],
@@ -40,7 +41,6 @@ const PAGES = new Map([
 const isInWizard = signal(false);
 
 document.documentElement.lang = language;
-explainBlockedDownloads();
 void open();
 
 async function open(): Promise<void> {
@@ -68,12 +68,20 @@ function needsWizard(): boolean {
   return hash.value === "" ? isInstaller && right.value !== "change" : !hash.value.startsWith("#/");
 }
 
+/** Plain HTTP shows only the dashboard without a password, and the Wi-Fi screen in the gateway's own network. */
+function needsHttps(name: string): boolean {
+  if (isSecureContext || (name === "wifi" && location.hostname === HOTSPOT_ADDRESS)) return false;
+  return right.value !== "look" || isInWizard.value || PAGES.has(name) || ["start", "sign-in"].includes(name);
+}
+
 function App(): VNode {
   const { isCommunity } = owner.value;
-  const hasEvents = right.value !== null && !isCommunity && !isInWizard.value;
+  const mayView = isSecureContext ? right.value !== null : right.value === "look";
+  const hasEvents = mayView && !isCommunity && !isInWizard.value;
   useLayoutEffect(() => (hasEvents ? followEvents() : undefined), [hasEvents]);
   if (isCommunity) return <Accounts />;
   const [name = ""] = routeParts();
+  if (needsHttps(name)) return <ToHttps />;
   if (newRecoveryCode.value !== null || (name === "access" && right.value !== "change")) return <Dashboard />;
   const Page = isInWizard.value ? Wizard : (PAGES.get(name) ?? Dashboard);
   return <Page />;

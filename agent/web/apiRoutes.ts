@@ -12,7 +12,7 @@ import { MAX_TRANSACTION_BYTES } from "../core/ledger/state/transaction.ts";
 import { checkMoves } from "./access/movesCheck.ts";
 import { visitorOf } from "./access/visitors.ts";
 import { type Audience, audienceOf } from "./apiAudiences.ts";
-import { addressOf, isFromOwnPage } from "./clients.ts";
+import { addressOf, bearerKey, isFromOwnPage } from "./clients.ts";
 import { answerDevice } from "./deviceKeyRoutes.ts";
 import { limitBody, refuse } from "./guards.ts";
 import type { Visitor } from "./owner/owner.ts";
@@ -130,7 +130,7 @@ function notSignedIn(context: Context): Response {
 
 async function notedVisitor(context: Context, parts: PageParts): Promise<Visitor | null> {
   const { owner, accessLog } = parts;
-  const key = context.req.header("authorization")?.replace(/^bearer +/i, "");
+  const key = bearerKey(context);
   const light =
     key !== undefined && FOR_LIGHT_NODES.test(context.req.path) ? await owner.lightNode(key) : null;
   const limited = light ?? (key === undefined ? null : await owner.controller(key));

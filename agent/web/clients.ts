@@ -4,9 +4,10 @@
  *
  * @source docs/reference/access.md, "Behind a proxy"
  */
-import { isIP } from "node:net";
-import { getConnInfo } from "@hono/node-server/conninfo";
+import { isIP, type Socket } from "node:net";
 import type { Context, MiddlewareHandler } from "hono";
+import { isLoopbackUrl } from "../base/httpsAddress.ts";
+import { HOTSPOT_ADDRESS } from "../core/installation/wifi.ts";
 
 /** The reverse proxy in front of the web UI. */
 export type HttpsProxy = {
@@ -19,6 +20,8 @@ export type HttpsProxy = {
 type Forwarded = { readonly origin: string; readonly address: string };
 
 const LOOPBACK: readonly string[] = ["127.0.0.1", "::1"];
+/** What the Wi-Fi screen needs, including its sign-in. */
+const WIFI_ROUTES = /^\/page\/v1\/(wifi(\/\w+)?|session|owner(\/sign-(in|out))?)$/;
 /** Keyed by Node's request, because the routes that load on demand get a context of their own. */
 const forwarded = new WeakMap<object, Forwarded>();
 
@@ -53,6 +56,11 @@ export function addressOf(context: Context): string {
   return remoteClient(context) ?? peerOf(context);
 }
 
+/** Returns the API key that a request carries. */
+export function bearerKey(context: Context): string | undefined {
+  return context.req.header("authorization")?.replace(/^bearer +/i, "");
+}
+
 /** Returns true if the client uses the gateway's own HTTPS. */
 export function isOverTls(context: Context): boolean {
   return context.env.incoming.socket?.encrypted === true;
@@ -68,6 +76,16 @@ export function isEncrypted(context: Context): boolean {
   return isOverTls(context) || remoteClient(context) !== null;
 }
 
+/**
+ * Returns true if a request may carry a secret or a session. The gateway's own Wi-Fi network has a password of its own,
+ * and a phone's window for signing in to a network often cannot accept a certificate.
+ */
+export function isPrivate(context: Context): boolean {
+  const { url, path } = context.req;
+  const isWifiScreen = ownAddressOf(context) === HOTSPOT_ADDRESS && WIFI_ROUTES.test(path);
+  return isEncrypted(context) || isLoopbackUrl(url) || isWifiScreen;
+}
+
 /** Returns true if a page of this web UI sent the request. Browsers omit `Origin` from plain reads. */
 export function isFromOwnPage(context: Context): boolean {
   const own =
@@ -76,6 +94,11 @@ export function isFromOwnPage(context: Context): boolean {
   return context.req.header("origin")?.toLowerCase() === own.toLowerCase();
 }
 
+/** Returns the address at the other end of a connection. */
+export function peerAddress(socket: Socket | undefined): string {
+  return (socket?.remoteAddress ?? "").replace(/^::ffff:/, "");
+}
+
 function peerOf(context: Context): string {
-  return (getConnInfo(context).remote.address ?? "").replace(/^::ffff:/, "");
+  return peerAddress(context.env.incoming.socket);
 }

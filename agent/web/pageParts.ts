@@ -19,6 +19,8 @@ export type PageParts = {
   readonly owner: Owner;
   /** Returns the certificate for HTTPS. @throws OwnerError `OWNER_UNWRITABLE` */
   certificate(): Promise<Certificate>;
+  /** The certificate that a client address keeps until the server stops, although a restore has replaced it. */
+  readonly keptPems: Map<string, string>;
   readonly accessLog: AccessLog;
   readonly assets: readonly Asset[];
   /** The client address of each open event stream. */

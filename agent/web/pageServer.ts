@@ -4,6 +4,7 @@
  */
 
 import type { Server } from "node:http";
+import type { Socket } from "node:net";
 import { createAdaptorServer } from "@hono/node-server";
 import { currentCertificate } from "../app/access/certificates.ts";
 import { finishRestore } from "../app/backup/stagedRestore.ts";
@@ -11,6 +12,7 @@ import { Turns } from "../base/turns.ts";
 import { Secrets } from "./access/secrets.ts";
 import { Sessions } from "./access/sessions.ts";
 import { clientAudit } from "./access/visitors.ts";
+import { peerAddress } from "./clients.ts";
 import { acceptTls } from "./https/acceptTls.ts";
 import { type ListenTarget, listen } from "./listen.ts";
 import { AccessLog } from "./owner/accessLog.ts";
@@ -50,6 +52,7 @@ export class PageServer {
   readonly #options: PageOptions;
   #lastRequestMs = performance.now();
   #idleTimer: NodeJS.Timeout | undefined;
+  #temporaryPem: string | undefined;
   #becomeIdle: () => void = () => {};
 
   private constructor(options: PageOptions, parts: PageParts, server: Server) {
@@ -57,7 +60,7 @@ export class PageServer {
     this.#parts = parts;
     this.#server = server;
     this.#closeConnections = acceptTls(server, {
-      pem: async () => (await parts.certificate()).pem,
+      pem: (socket) => this.#pemFor(socket),
       onFault: (error) => parts.modules.logger.error("page.https.failed", error),
     });
     this.idle = new Promise((resolve) => {
@@ -89,6 +92,7 @@ export class PageServer {
       installer: new SetupActions(modules, memory, secrets),
       owner: new Owner(files, sessions, (address) => clientAudit(modules, address)),
       certificate: () => turns.take(() => currentCertificate(files, modules.hostname)),
+      keptPems: new Map<string, string>(),
       accessLog,
       assets: pageAssets(),
       eventClients: [],
@@ -124,6 +128,19 @@ export class PageServer {
     // Closing the server does not wait for connections that were handed over, so close them explicitly.
     this.#closeConnections();
     clearTimeout(limit);
+  }
+
+  /** A gateway whose disk is full or has failed must still be able to say so, and nobody signs in without HTTPS. */
+  async #pemFor(socket: Socket): Promise<string> {
+    const { keptPems, certificate, modules } = this.#parts;
+    try {
+      return keptPems.get(peerAddress(socket)) ?? (await certificate()).pem;
+    } catch (error) {
+      const { selfSigned } = await import("../app/access/selfSigned.ts");
+      if (this.#temporaryPem === undefined) modules.logger.error("page.https.failed", error);
+      this.#temporaryPem ??= selfSigned(modules.hostname);
+      return this.#temporaryPem;
+    }
   }
 
   #watchIdleness(): void {

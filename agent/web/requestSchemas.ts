@@ -27,7 +27,7 @@ const MAX_TYPED = 80;
 /** Fits a name, a phone number and an email address. */
 const MAX_CONTACT = 120;
 
-/** A passphrase, encrypted for the state's `wordKey`, because others on the network can read plain HTTP. */
+/** A passphrase, encrypted for the state's `wordKey`, because a proxy reaches the gateway over plain HTTP. */
 const passphrase = z.base64().max(MAX_PASSPHRASE);
 /** A short code, encrypted in the same way. */
 const code = passphrase.length(SEALED_CHARACTERS);
@@ -206,4 +206,5 @@ export const choicesRequest = z.union([
   z.strictObject({ keepsProfile: z.boolean() }),
 ]);
 export const keyRequest = z.strictObject({ name: z.string().regex(KEY_NAME) });
+export const keyHttpRequest = keyRequest.extend({ allowsHttp: z.boolean() });
 export const newKeyRequest = keyRequest.extend({ scope: z.enum(["home", "street"]).default("home") });

@@ -19,7 +19,7 @@ import {
   refuse,
   safeHeaders,
 } from "./guards.ts";
-import { httpsIfRequired, httpsRoutes } from "./https/httpsRoutes.ts";
+import { httpsRoutes, noPlainSecrets } from "./https/httpsRoutes.ts";
 import { serveManual } from "./manualRoutes.ts";
 import { meterRoutes } from "./meters/meterRoutes.ts";
 import { ownerRoutes } from "./owner/ownerRoutes.ts";
@@ -45,7 +45,7 @@ export function pageRoutes(parts: PageParts): Hono {
     ownHostOnly(modules.hostname, modules.proxy, (name) =>
       Boolean(name && storedCertificate(modules.household.files, "owner")?.server.checkHost(name)),
     ),
-    httpsIfRequired(parts),
+    noPlainSecrets(parts),
   );
   if (modules.demoRoutes) app.route("/", modules.demoRoutes(parts));
   for (const asset of assets) app.get(asset.path, (context) => serveAsset(context, asset));

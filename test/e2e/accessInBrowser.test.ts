@@ -72,17 +72,6 @@ if (hasPrograms("access in the browser", "chromium"))
             await phone.page.reload();
             await phone.does(["Password", THIRD], "Sign in");
             await phone.sees("Password replaced with the recovery code");
-
-            // The household has accepted the browser's warning of the certificate.
-            const secure = await browser.open(`${url}/#/access`, PHONE, { ignoreHTTPSErrors: true });
-            await secure.does(["Password", THIRD], "Sign in", "Open with HTTPS");
-            await secure.sees("Forgot password?");
-            await secure.does(["Password", THIRD], "Sign in", "Require HTTPS");
-            await secure.sees("HTTPS required");
-            assert.equal(await pageFlaws(secure), []);
-            await secure.go(`${url}/#/data`);
-            await secure.sees("Privacy settings");
-            assert.is(await secure.evaluate("location.protocol"), "https:");
           } finally {
             await browser.close();
           }

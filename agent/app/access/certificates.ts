@@ -20,6 +20,10 @@ export type Certificate = {
 /** Enough for a key and a chain of four certificates with RSA keys of 4,096 bits. */
 export const MAX_PEM_BYTES = 16_384;
 const FILES = { gateway: "gateway.pem", owner: "certificate.pem" } as const;
+/** The paths of both files in the data directory, which every backup contains. */
+export const CERTIFICATE_PATHS: readonly string[] = Object.values(FILES).map(
+  (name) => `${OWNER_DIRECTORY}/${name}`,
+);
 const BLOCK = /-----BEGIN ([A-Z ]+)-----[^-]+-----END \1-----/g;
 
 /** Returns the owner's certificate if there is one, and otherwise the gateway's, which it creates on first use. */
@@ -60,7 +64,7 @@ export async function replaceCertificate(
   await audit({ action: "certificate-changed" });
 }
 
-/** An unusable certificate would lock out an owner who requires HTTPS. */
+/** An unusable certificate would lock the owner out. */
 async function whyUnusable(
   { pem, server }: Omit<Certificate, "isOwners">,
   nowMs: number,

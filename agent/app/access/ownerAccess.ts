@@ -46,9 +46,16 @@ export async function createOwnerCode({ files, audit }: OwnerAccess): Promise<st
   return code;
 }
 
-export async function requireHttps({ files, audit }: OwnerAccess, requiresHttps: boolean): Promise<void> {
-  await files.choose({ requiresHttps });
-  await audit({ action: requiresHttps ? "https-required" : "https-optional" });
+/** Allows or forbids plain HTTP for one API key, whose device may have no TLS. */
+export async function allowHttp(
+  { files, audit }: OwnerAccess,
+  name: string,
+  allowsHttp: boolean,
+): Promise<void> {
+  const { keys } = await files.choices();
+  await files.choose({ keys: keys.map((key) => (key.name === name ? { ...key, allowsHttp } : key)) });
+  if (keys.some((key) => key.name === name))
+    await audit({ action: allowsHttp ? "https-optional" : "https-required", subject: name });
 }
 
 /** Takes back all access that the old password has given, and returns a new owner code. */
@@ -58,7 +65,7 @@ export async function resetOwner({ files, audit }: OwnerAccess): Promise<string>
   await endSetup();
   // A power cut can have left the file of a spent owner code, which the gateway would show after an interrupted reset.
   await files.remove(CLAIM_CODE_FILE_NAME);
-  await files.choose({ password: null, recoveryHash: null, keys: [], isOpen: false, requiresHttps: false });
+  await files.choose({ password: null, recoveryHash: null, keys: [], isOpen: false });
   await endSetup();
   await audit({ action: "reset" });
   return files.newCode();

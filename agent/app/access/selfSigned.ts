@@ -13,7 +13,12 @@ const OIDS = {
   serverAuthentication: "1.3.6.1.5.5.7.3.1",
   ecdsaWithSha256: "1.2.840.10045.4.3.2",
 } as const;
-/** The fingerprint is on paper, and the clock may be wrong, so the certificate is valid at any time. */
+/**
+ * The fingerprint is on paper, and the clock may be wrong, so the certificate is valid at any time. The start must stay
+ * before July 2019, because Apple limits later certificates to 825 days.
+ *
+ * @source https://support.apple.com/103769
+ */
 const VALID = { from: new Date("2000-01-01T00:00:00Z"), to: new Date("9999-12-31T23:59:59Z") } as const;
 const CONTEXT_SPECIFIC = 3;
 const TAGS = { version: 0, dnsName: 2, extensions: 3 } as const;

@@ -1,5 +1,6 @@
 /** Restores a gateway from a backup. The gateway may have voted since the backup, so it starts in `AMNESIA`. */
 
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import { parseConfig } from "../../config/settings/load.ts";
@@ -12,6 +13,7 @@ import { COMMUNITY_DIRECTORY, isCommunity } from "../../config/stored/communityF
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { LOST_SERIES, METER_SERIES_FILE, MQTT_SENSORS_FILE } from "../../config/stored/seriesFiles.ts";
 import type { Identity } from "../../ports/signer.ts";
+import { CERTIFICATE_PATHS } from "../access/certificates.ts";
 import { makeGatewayOwn } from "../access/makeGatewayOwn.ts";
 import { countBatches } from "../accounts/sepa/batchFiles.ts";
 import { configTextOf, KEYS_DIRECTORY, type StoredFile } from "./contents.ts";
@@ -54,7 +56,10 @@ export async function restoreGateway(
   const write = (some: readonly StoredFile[], mode = PUBLIC_MODE) => writePieces(directory, some, mode);
   const writeText = (name: string, text: string) => write([[name, new TextEncoder().encode(text)]]);
   const keys = files.filter(([name]) => name.startsWith(`${KEYS_DIRECTORY}/`));
-  const others = files.filter((one) => !keys.includes(one) && one[0] !== CONFIG_FILE_NAME);
+  const certificates = files.filter(([name]) => CERTIFICATE_PATHS.includes(name));
+  const others = files.filter(
+    (one) => ![...keys, ...certificates].includes(one) && one[0] !== CONFIG_FILE_NAME,
+  );
   let ledger: RestoredLedger | null = null;
   await fillDirectory(directory, interrupted, async () => {
     await write(others.filter(([name]) => name === GENESIS_FILE_NAME));
@@ -76,6 +81,9 @@ export async function restoreGateway(
       state: await stateOfGateway(config),
     });
     await writeText(SCHEMA_FILE_NAME, `${JSON.stringify(configJsonSchema(), null, 2)}\n`);
+    // The web UI of a new card has already made a certificate.
+    for (const [name] of certificates) await rm(join(directory, name), { force: true });
+    await write(certificates, SECRET_MODE);
     await makeGatewayOwn(directory);
     await writeText(CONFIG_FILE_NAME, configText);
   });

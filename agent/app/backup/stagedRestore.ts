@@ -5,9 +5,11 @@
  */
 
 import { existsSync } from "node:fs";
-import { readdir, rename, rm } from "node:fs/promises";
+import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { OWNER_DIRECTORY } from "../../config/stored/ownerFiles.ts";
 import { renameDurably, syncDirectory } from "../../files/durableFile.ts";
+import { CERTIFICATE_PATHS } from "../access/certificates.ts";
 import { makeGatewayOwn } from "../access/makeGatewayOwn.ts";
 
 /** Holds the uploaded file and the restored gateway. */
@@ -48,7 +50,12 @@ export async function finishRestore(dataDirectory: string): Promise<void> {
     // The old setup code ends before the keys appear, which it could download.
     await makeGatewayOwn(dataDirectory);
 
-    const names = await readdir(ready);
+    // The owner's folder also holds the sessions and the audit log, which stay.
+    await mkdir(join(dataDirectory, OWNER_DIRECTORY), { recursive: true, mode: 0o700 });
+    for (const path of CERTIFICATE_PATHS.filter((one) => existsSync(join(ready, one))))
+      await renameDurably(join(ready, path), join(dataDirectory, path));
+
+    const names = (await readdir(ready)).filter((name) => name !== OWNER_DIRECTORY);
     const last = [CONFIG, GENESIS].filter((name) => names.includes(name));
     for (const name of [...names.filter((one) => !last.includes(one)), ...last]) {
       await rm(join(dataDirectory, name), { recursive: true, force: true });

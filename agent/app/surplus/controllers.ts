@@ -1,5 +1,6 @@
 /** Connects a controller to the surplus signal: it gets a new device key, and its settings with that key in them. */
 
+import { privateOrigin } from "../../base/httpsAddress.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import { DEVICE_NAME, DEVICE_NAME_FORM, EVCC_DEVICE } from "../../core/surplus/deviceNames.ts";
 import { createKey, type OwnerAccess } from "../access/ownerAccess.ts";
@@ -30,9 +31,9 @@ export async function evccSettings(url: string, gateway: ControlledGateway): Pro
       "edso.yaml does not name an evcc, so nothing would claim power for it",
       "give evcc's address, as in `edso config set surplus.evcc.url http://evcc.local:7070`",
     );
-  const gatewayUrl = checkedUrl(url);
+  const address = addressOf(url, config);
   const { currency } = await gateway.agentClient(config.api.socket).tariff();
-  const connection = { gatewayUrl, currency, key: await newKey(EVCC_DEVICE, gateway) };
+  const connection = { ...address, currency, key: await newKey(EVCC_DEVICE, gateway) };
   const devices = evccDevices(connection);
   return {
     keyName: keyNameOf(EVCC_DEVICE),
@@ -44,7 +45,7 @@ export async function evccSettings(url: string, gateway: ControlledGateway): Pro
 
 /** @throws AppError `CLI_USAGE`, whose detail names the `field` if one is wrong */
 export async function homeAssistantSettings(
-  asked: Omit<SwitchedDevice, "gatewayName" | "key">,
+  asked: Omit<SwitchedDevice, "gatewayName" | "key" | "acceptsAnyCertificate">,
   gateway: ControlledGateway,
 ): Promise<ControllerFile> {
   const { config } = gateway;
@@ -59,13 +60,13 @@ export async function homeAssistantSettings(
       "a site publishes no advice for single devices over MQTT",
       "give the controller a key from `edso owner key NAME --device DEVICE`, and let it use the HTTP API",
     );
-  const gatewayUrl = checkedUrl(asked.gatewayUrl);
+  const address = addressOf(asked.gatewayUrl, config);
   if (!Number.isInteger(ratedW) || ratedW < WATTS.least || ratedW > WATTS.most)
     throw invalid("ratedW", "--watts", ratedW, `use a whole number from ${WATTS.least} to ${WATTS.most}`);
   checkEntity("switchEntity", "--switch", switchEntity, "switch");
   checkEntity("powerEntity", "--power-sensor", powerEntity, "sensor");
   const key = await deviceKey(device, gateway);
-  const text = homeAssistantPackage({ ...asked, gatewayUrl, gatewayName: config.name, key });
+  const text = homeAssistantPackage({ ...asked, ...address, gatewayName: config.name, key });
   return { keyName: keyNameOf(device), fileName: `${packageName(device)}.yaml`, text };
 }
 
@@ -98,9 +99,16 @@ function keyNameOf(device: string): string {
   return `surplus ${device}`;
 }
 
-function checkedUrl(url: string): string {
-  if (GATEWAY_URL.test(url)) return url.replace(/\/$/, "");
-  throw invalid("gatewayUrl", "--gateway-url", url, "use an address such as http://192.168.1.20");
+/** Neither evcc nor Home Assistant can be given a certificate to trust, so they can verify only that of a proxy. */
+function addressOf(
+  url: string,
+  { page }: Config,
+): Pick<SwitchedDevice, "gatewayUrl" | "acceptsAnyCertificate"> {
+  if (!GATEWAY_URL.test(url) || !URL.canParse(url))
+    throw invalid("gatewayUrl", "--gateway-url", url, "use an address such as http://192.168.1.20");
+
+  const gatewayUrl = privateOrigin(url);
+  return { gatewayUrl, acceptsAnyCertificate: gatewayUrl.startsWith("https:") && gatewayUrl !== page.origin };
 }
 
 function checkEntity(field: string, option: string, text: string, domain: string): void {

@@ -3,13 +3,14 @@
  *
  * @source evcc: `sitePower` in core/site.go subtracts an `aux` meter's power, so a positive value adds to the
  *   surplus; `collectMeters` there counts a failed read as zero; tariff/tariff.go reads `forecast` as JSON text;
- *   core/metrics/collector.go records the energy of meters
+ *   core/metrics/collector.go records the energy of meters; plugin/http.go reads `insecure`
  */
 
 /** What the configuration depends on. */
 export type EvccConnection = {
   /** The gateway's web UI, without a trailing slash. */
   readonly gatewayUrl: string;
+  readonly acceptsAnyCertificate: boolean;
   /** A device key, with which the gateway's answer describes evcc alone. */
   readonly key: string;
   /** Null if the street counts in ledger units, which evcc would show as euros. */
@@ -78,9 +79,13 @@ function custom(device = ""): string {
 }
 
 /** It has no cache, which would keep a grant alive after the gateway has failed. */
-function httpSource({ gatewayUrl, key }: EvccConnection, path: string, jq: string): string {
+function httpSource(
+  { gatewayUrl, acceptsAnyCertificate, key }: EvccConnection,
+  path: string,
+  jq: string,
+): string {
   return `  source: http
-  uri: ${gatewayUrl}/api/v1/${path}
+  uri: ${gatewayUrl}/api/v1/${path}${acceptsAnyCertificate ? "\n  insecure: true" : ""}
   auth:
     type: bearer
     token: ${key}

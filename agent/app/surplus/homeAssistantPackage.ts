@@ -11,6 +11,7 @@ import { RELAY_TIMES, START_DELAY_MS, STOP_DELAY_MS } from "../../core/surplus/r
 export type SwitchedDevice = {
   /** The gateway's web UI, without a trailing slash. */
   readonly gatewayUrl: string;
+  readonly acceptsAnyCertificate: boolean;
   readonly gatewayName: string;
   readonly key: string;
   readonly device: string;
@@ -30,7 +31,7 @@ export function homeAssistantPackage(wanted: SwitchedDevice): string {
   return `# Save this as packages/${id}.yaml in Home Assistant's configuration folder.
 rest_command:
   ${id}_claim:
-    url: ${gatewayUrl}/api/v1/surplus/claim
+    url: ${gatewayUrl}/api/v1/surplus/claim${wanted.acceptsAnyCertificate ? "\n    verify_ssl: false" : ""}
     method: post
     content_type: application/json
     headers:

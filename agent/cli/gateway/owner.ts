@@ -14,7 +14,7 @@ import {
   storedCertificate,
 } from "../../app/access/certificates.ts";
 import { type Feed, listFeeds } from "../../app/access/listFeeds.ts";
-import { createKey, createOwnerCode, hasKey, resetOwner } from "../../app/access/ownerAccess.ts";
+import { allowHttp, createKey, createOwnerCode, hasKey, resetOwner } from "../../app/access/ownerAccess.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
@@ -34,7 +34,9 @@ type KeyFlags = GatewayFlags & {
   readonly street?: boolean;
   readonly light?: boolean;
   readonly device?: string;
+  readonly allowHttp?: boolean;
 };
+type CertificateFlags = GatewayFlags & { readonly remove?: boolean; readonly pem?: boolean };
 type LogFlags = GatewayFlags & { readonly json?: boolean };
 
 const FEED_TEXTS: Readonly<Record<Feed["kind"], string>> = {
@@ -103,6 +105,7 @@ function keyCommand(dependencies: BaseDependencies): Command {
         "for a controller: only this device's claim on the surplus, and prices",
       ).conflicts(["change", "light"]),
     )
+    .option("--allow-http", "also accept the key over plain HTTP, for a device without TLS")
     .action((name: string, flags: KeyFlags) => printKey(name, flags, dependencies));
 }
 
@@ -111,7 +114,8 @@ function certificateCommand(dependencies: BaseDependencies): Command {
     .description("print the fingerprint of the web UI's certificate for HTTPS, or install your own")
     .argument("[files...]", "PEM files with a certificate, its chain and its private key")
     .option("--remove", "return to the gateway's own certificate")
-    .action(async (paths: readonly string[], flags: GatewayFlags & { readonly remove?: boolean }) => {
+    .option("--pem", "print the certificate without its key, for a program that verifies the gateway")
+    .action(async (paths: readonly string[], flags: CertificateFlags) => {
       if (flags.remove && paths.length > 0)
         throw usageError("--remove takes no files", "leave out one of them");
       const access = ownerAccessOf(flags, dependencies, "owner");
@@ -121,10 +125,9 @@ function certificateCommand(dependencies: BaseDependencies): Command {
       if (flags.remove || paths.length > 0)
         await replaceCertificate(access, flags.remove ? null : texts.join("\n"), dependencies.nowMs());
       const { server, isOwners } = await currentCertificate(access.files, hostname());
-      dependencies.terminal.out(`${server.fingerprint256}\n`);
-      dependencies.terminal.error(
-        `This is the SHA-256 fingerprint of ${isOwners ? "your" : "the gateway's own"} certificate.\n`,
-      );
+      const subject = `${isOwners ? "your" : "the gateway's own"} certificate for ${server.subjectAltName ?? server.subject}`;
+      dependencies.terminal.out(flags.pem ? server.toString() : `${server.fingerprint256}\n`);
+      dependencies.terminal.error(`This is ${flags.pem ? "" : "the SHA-256 fingerprint of "}${subject}.\n`);
     });
 }
 
@@ -181,6 +184,7 @@ async function printKey(name: string, flags: KeyFlags, dependencies: BaseDepende
   const access = ownerAccessOf(flags, dependencies, "owner");
   const replaces = await hasKey(access.files, name);
   const key = await createKey(access, name, rightOf(flags, dependencies.nowMs()));
+  if (flags.allowHttp) await allowHttp(access, name, true);
 
   dependencies.terminal.out(`${key}\n`);
   if (replaces) dependencies.terminal.error("The previous key with this name no longer works.\n");

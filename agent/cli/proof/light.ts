@@ -8,6 +8,8 @@ import { AppError, usageError } from "../../app/failures/appError.ts";
 import { explain, explanationText } from "../../app/failures/failures.ts";
 import { LightNode } from "../../app/proofs/lightNode.ts";
 import { LightPointers } from "../../app/proofs/lightPointers.ts";
+import { readResponse, sendRequest } from "../../base/httpRequest.ts";
+import { privateOrigin } from "../../base/httpsAddress.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { type CertifiedHeader, MAX_RUN_BYTES, readHeaderRun } from "../../core/ledger/proofs/headerRun.ts";
@@ -176,25 +178,18 @@ function requester(url: string, headers: Record<string, string>, interrupted: Ab
     try {
       interrupted.throwIfAborted();
       const signal = AbortSignal.timeout(ANSWER_LIMIT_MS);
-      const answer = await fetch(new URL(`/api/v1/${route}`, url), { headers, signal, redirect: "error" });
-      const body = JSON.parse(await boundedText(answer));
+      // The light node verifies all that it receives, and its key reads no household data, so any certificate will do.
+      const request = { headers, signal, rejectUnauthorized: false };
+      const answer = await sendRequest(`${privateOrigin(url)}/api/v1/${route}`, request);
+      const bytes = await readResponse(answer, MAX_ANSWER_BYTES);
+      if (bytes === null) throw new Error(`the response is larger than ${MAX_ANSWER_BYTES} bytes`);
+      const body = JSON.parse(bytes.toString());
       if (body.code === "API_NO_SUCH_CHANGE") return null;
       if (typeof body[field] !== "string")
-        throw new Error(`HTTP ${answer.status} ${String(body.code).slice(0, 64)}`);
+        throw new Error(`HTTP ${answer.statusCode} ${String(body.code).slice(0, 64)}`);
       return Uint8Array.from(Buffer.from(body[field], "base64"));
     } catch (error) {
       throw new AppError("LIGHT_UNANSWERED", { url }, (error as Error).cause ?? error);
     }
   };
-}
-
-async function boundedText({ body }: Response): Promise<string> {
-  const chunks: Uint8Array[] = [];
-  let length = 0;
-  for await (const chunk of body ?? []) {
-    length += chunk.length;
-    if (length > MAX_ANSWER_BYTES) throw new Error(`the response is larger than ${MAX_ANSWER_BYTES} bytes`);
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks).toString();
 }

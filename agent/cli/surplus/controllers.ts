@@ -10,6 +10,7 @@ import {
   homeAssistantSettings,
   WATTS,
 } from "../../app/surplus/controllers.ts";
+import { privateOrigin } from "../../base/httpsAddress.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import { pageUrls, SERVICE_PAGE } from "../gateway/pageWelcome.ts";
@@ -55,7 +56,7 @@ async function printForEvcc(flags: UrlFlags, dependencies: BaseDependencies): Pr
   printFile(settings, dependencies);
   if (flags.gatewayUrl === undefined)
     dependencies.terminal.error(
-      `evcc will ask ${url}. Reserve this gateway's IP address in your router, or choose another with --gateway-url.\n`,
+      `evcc will ask ${privateOrigin(url)}. Reserve this gateway's IP address in your router, or choose another with --gateway-url.\n`,
     );
   if (settings.devices.grid === undefined)
     dependencies.terminal.error("The street has no currency, so the tariffs are left out.\n");

@@ -37,7 +37,6 @@ const choices = z.object({
   /** Whether anyone who can reach the web UI may view it without signing in. */
   isOpen: z.boolean(),
   keepsProfile: z.boolean(),
-  requiresHttps: z.boolean().default(false),
   /** When the owner allowed the setup code to read measurements for a day. */
   setupReadsFromMs: z.int().nullable().default(null),
   keys: z.array(
@@ -47,9 +46,19 @@ const choices = z.object({
       right: z.enum(["look", "change"]),
       /** Only a device key has it, so that a later move in its flat can end it. */
       createdAtMs: z.int().optional(),
+      /** Whether the key also works over plain HTTP. */
+      allowsHttp: z.boolean(),
     }),
   ),
 });
+/** Up to release 0.5.0, every key worked over plain HTTP unless the owner had set `requiresHttps`. */
+const storedChoices = z
+  .looseObject({ requiresHttps: z.boolean().default(false), keys: z.array(z.looseObject({})) })
+  .transform(({ requiresHttps, keys, ...others }): unknown => ({
+    ...others,
+    keys: keys.map((key) => ({ allowsHttp: !requiresHttps, ...key })),
+  }))
+  .pipe(choices);
 export type OwnerChoices = Readonly<z.infer<typeof choices>>;
 export type Right = OwnerChoices["keys"][number]["right"];
 /** What a new key is valid for: a right to the whole street, the own home, a light node, or one device. */
@@ -66,7 +75,6 @@ const DEFAULT_CHOICES: OwnerChoices = {
   recoveryHash: null,
   isOpen: false,
   keepsProfile: true,
-  requiresHttps: false,
   setupReadsFromMs: null,
   keys: [],
 };
@@ -100,7 +108,7 @@ export class OwnerFiles {
   async choices(): Promise<OwnerChoices> {
     // This is called often: each event that is sent to a browser first checks the permission to view.
     const bytes = readSmallFile(join(this.#directory, CHOICES_FILE), MAX_FILE_BYTES);
-    return parsed(bytes, choices) ?? DEFAULT_CHOICES;
+    return parsed(bytes, storedChoices) ?? DEFAULT_CHOICES;
   }
 
   async choose(part: Partial<OwnerChoices>): Promise<void> {
@@ -150,7 +158,12 @@ export class OwnerFiles {
     await this.choose({
       keys: [
         ...others,
-        { name, ...storedKey(key, right), ...(isForDevice && { createdAtMs: right.createdAtMs }) },
+        {
+          name,
+          ...storedKey(key, right),
+          allowsHttp: false,
+          ...(isForDevice && { createdAtMs: right.createdAtMs }),
+        },
       ],
     });
     return key;

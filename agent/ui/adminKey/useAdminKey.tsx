@@ -9,7 +9,6 @@ import { Button } from "../shared/form.tsx";
 import { translated } from "../shared/translated.ts";
 import { forgetSecrets, held, IDLE_MINUTES, secretsHolder } from "./heldKey.ts";
 import { keyFileText } from "./keyFile.ts";
-import { PlainHttpWarning } from "./plainHttpWarning.tsx";
 import { de, en } from "./texts.ts";
 
 /** The owner's password signs if the gateway stores the admin key. */
@@ -91,22 +90,19 @@ function Fields(
   const { id, signer, typed, onChange } = props;
   const hasFile = signer === "key-file";
   return (
-    <>
-      {hasFile && <PlainHttpWarning />}
-      <div class="fields">
-        {hasFile && (
-          <FileField id={`${id}-file`} label={t.file} onChange={(file) => onChange({ ...typed, file })} />
-        )}
-        <Field
-          id={id}
-          type="password"
-          autocomplete={hasFile ? "off" : "current-password"}
-          label={t[signer].label}
-          hint={t.kept(IDLE_MINUTES)}
-          value={typed.secret}
-          onChange={(secret) => onChange({ ...typed, secret })}
-        />
-      </div>
-    </>
+    <div class="fields">
+      {hasFile && (
+        <FileField id={`${id}-file`} label={t.file} onChange={(file) => onChange({ ...typed, file })} />
+      )}
+      <Field
+        id={id}
+        type="password"
+        autocomplete={hasFile ? "off" : "current-password"}
+        label={t[signer].label}
+        hint={t.kept(IDLE_MINUTES)}
+        value={typed.secret}
+        onChange={(secret) => onChange({ ...typed, secret })}
+      />
+    </div>
   );
 }

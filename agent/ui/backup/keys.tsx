@@ -4,7 +4,6 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { KeysView } from "../../web/recovery/recoveryViews.ts";
 import { forgetSecrets } from "../adminKey/heldKey.ts";
-import { PlainHttpWarning } from "../adminKey/plainHttpWarning.tsx";
 import { typedKey } from "../adminKey/useAdminKey.tsx";
 import type { PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
@@ -53,7 +52,6 @@ function TakeOver({ send }: PageData<KeysView>): VNode {
       <summary>{t.lost}</summary>
       <Form onSubmit={takeOver}>
         <p class="quiet">{t.lostText}</p>
-        <PlainHttpWarning />
         <FileField id="spare-file" label={t.file} onChange={setFile} />
         <Field {...bind("spare-passphrase")} type="password" label={t.passphrase} />
         <FormEnd kind="plain" submitText={t.takeOver} />

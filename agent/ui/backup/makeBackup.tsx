@@ -6,7 +6,6 @@ import type { OfferedBackup, RecoveryView } from "../../web/recovery/recoveryVie
 import { act, Secret } from "../gateway.ts";
 import { Success } from "../pageParts.tsx";
 import { throwUnreachable } from "../refusals.ts";
-import { withAddedEnding } from "../shared/downloads.ts";
 import { Checkbox, Field, useFields } from "../shared/fields.tsx";
 import { Form, FormEnd, LinkRow, Notice } from "../shared/form.tsx";
 import { recoveryFault, texts, timeText } from "./messages.ts";
@@ -55,7 +54,7 @@ export function MakeBackup({ view }: Props): VNode {
 
 function Download({ view, offer }: Props & { readonly offer: Offer }): VNode {
   const { code, isFull, ticket, earlierMs } = offer;
-  const href = withAddedEnding(`${RECOVERY_API}/backup/${ticket}`);
+  const href = `${RECOVERY_API}/backup/${ticket}`;
   return (
     <>
       {code !== null && (

@@ -1,4 +1,4 @@
-/** Receives the backup code encrypted, because others on the network can read plain HTTP. Loaded on demand. */
+/** Receives the backup code encrypted, because a proxy reaches the gateway over plain HTTP. Loaded on demand. */
 
 import { fromHex, toHex } from "../../core/bytes.ts";
 import {

@@ -9,7 +9,6 @@ import { keyFileText } from "../adminKey/keyFile.ts";
 import { type KeyFields, useAdminKey } from "../adminKey/useAdminKey.tsx";
 import { act, Secret } from "../gateway.ts";
 import type { GatewayFault } from "../refusals.ts";
-import { ADDED_ENDING } from "../shared/downloads.ts";
 import { FileField } from "../shared/fields.tsx";
 import { Form, FormEnd, LinkRow } from "../shared/form.tsx";
 import { ShownCode } from "./makeBackup.tsx";
@@ -60,7 +59,7 @@ function NameSpareKey(props: Props & { readonly created: Created; onDone(): void
     if (fault === null) props.onDone();
     return inOwnWords(fault);
   };
-  const fileName = `${props.street}-spare-key-${numberOf(publicKey)}.edso${ADDED_ENDING}`;
+  const fileName = `${props.street}-spare-key-${numberOf(publicKey)}.edso`;
   return (
     <Form onSubmit={() => adminKey.sign(name)}>
       <ShownCode title={t.passphrase} code={passphrase} text={t.passphraseText} />

@@ -6,7 +6,6 @@ import { shownName } from "../../core/membership/displayName.ts";
 import type { GatewayView } from "../../web/gateway/gatewayView.ts";
 import { act, askGateway, Secret } from "../gateway.ts";
 import { dateText } from "../shared/format.ts";
-import { fingerprintText } from "../shared/httpsAddress.ts";
 import { loadStyle } from "../shared/loadStyle.ts";
 import { translated } from "../shared/translated.ts";
 import { deGateway } from "../texts/deGateway.ts";
@@ -52,7 +51,7 @@ export function HandoverSheet({ view, ...codes }: Props & Codes): VNode {
       <Addresses view={view} />
       <AllCodes view={view} {...codes} />
       <p class="quiet">{sheet.keep}</p>
-      {view.fingerprint && <p class="quiet">{sheet.fingerprint(fingerprintText(view.fingerprint))}</p>}
+      {view.fingerprint && <p class="quiet">{sheet.fingerprint(view.fingerprint.replaceAll(":", " "))}</p>}
       <HandedOver view={view} />
       <h3>{sheet.meters}</h3>
       <ul class="rows">

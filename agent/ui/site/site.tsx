@@ -4,7 +4,6 @@ import { signal } from "@preact/signals";
 import { render, type VNode } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { act } from "../gateway.ts";
-import { explainBlockedDownloads } from "../shared/downloads.ts";
 import { language } from "../shared/locale.ts";
 import { HelpLink } from "../shared/manualLinks.tsx";
 import { useQuery } from "../shared/query.ts";
@@ -21,7 +20,6 @@ type Props = Page & { reload(): Promise<void> };
 const signOuts = signal(0);
 
 document.documentElement.lang = language;
-explainBlockedDownloads();
 document.body.replaceChildren();
 render(<App />, document.body);
 

@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { act, Secret } from "../gateway.ts";
 import { useAction } from "../shared/action.ts";
+import { ContinueWithHttps } from "../shared/continueWithHttps.tsx";
 import { Field, useFields } from "../shared/fields.tsx";
 import { Form, Submit } from "../shared/form.tsx";
 import { errorText, siteMessages } from "./siteMessages.ts";
@@ -26,6 +27,14 @@ export function SiteSignIn({ isOpen, onSignedIn }: Props): VNode {
     const answer = await act("site/sign-in", { account, password: new Secret(password) });
     return answer.kind === "done" ? onSignedIn() : { text: errorText(answer) };
   };
+  const totals = isOpen && <a href="#/totals">{siteMessages.totals}</a>;
+  if (!isSecureContext)
+    return (
+      <>
+        <ContinueWithHttps />
+        {totals}
+      </>
+    );
   return (
     <Form action={action} onSubmit={submit}>
       <h1>{siteMessages.tenantDoor}</h1>
@@ -33,7 +42,7 @@ export function SiteSignIn({ isOpen, onSignedIn }: Props): VNode {
       <Field {...bind("password")} label={siteMessages.code} />
       <Submit>{siteMessages.signIn}</Submit>
       <a href="/#/accounts">{siteMessages.asManager}</a>
-      {isOpen && <a href="#/totals">{siteMessages.totals}</a>}
+      {totals}
       {action.fault && (
         <p class="notice" role="alert">
           {action.fault.text}

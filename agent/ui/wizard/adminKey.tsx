@@ -14,7 +14,6 @@ import { SEALED_KEY_URL, Secret } from "../gateway.ts";
 import { t } from "../messages.ts";
 import { PriceWarnings, SummaryList, type SummaryRow, termRows } from "../prices/priceSummary.tsx";
 import { useAction } from "../shared/action.ts";
-import { withAddedEnding } from "../shared/downloads.ts";
 import { Checkbox, Field, FileField, useFields } from "../shared/fields.tsx";
 import { Form, FormEnd, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { draft, updateDraft } from "./draft.ts";
@@ -78,11 +77,7 @@ export function SaveKey(): VNode {
     <Form onSubmit={deleteKey}>
       <Heading step={3} title={t.key.saveTitle} lead={t.key.saveText} />
       <p>
-        <a
-          class={file === null ? "button main" : "button"}
-          href={withAddedEnding(SEALED_KEY_URL)}
-          download=""
-        >
+        <a class={file === null ? "button main" : "button"} href={SEALED_KEY_URL} download="">
           {t.key.save}
         </a>
       </p>

@@ -3,7 +3,7 @@
 import type { Context } from "hono";
 import { deleteCookie, getCookie, setCookie } from "hono/cookie";
 import type { SessionRole } from "../../config/stored/auditEntry.ts";
-import { addressOf, isEncrypted } from "../clients.ts";
+import { addressOf, isEncrypted, isPrivate } from "../clients.ts";
 import { SESSION_MS, type Session, type Sessions } from "./sessions.ts";
 
 const OPTIONS = { httpOnly: true, sameSite: "Strict", path: "/" } as const;
@@ -26,8 +26,13 @@ const SYSTEMS = {
 
 type Holder = Pick<Session, "role" | "account">;
 
-/** Returns the browser's session of one kind, or null. The caller checks its credential. */
-export function sessionOf(context: Context, sessions: Sessions, role: SessionRole): Promise<Session | null> {
+/** Returns the browser's session of one kind, or null. Plain HTTP has none. The caller checks its credential. */
+export async function sessionOf(
+  context: Context,
+  sessions: Sessions,
+  role: SessionRole,
+): Promise<Session | null> {
+  if (!isPrivate(context)) return null;
   return sessions.find(getCookie(context, sessionCookieName(context, role), prefixOf(context)), role);
 }
 

@@ -1,5 +1,5 @@
 /**
- * Decrypts the secrets that browsers send over plain HTTP. Each is accepted once.
+ * Decrypts the secrets that browsers send, which the Wi-Fi screen and a proxy carry over plain HTTP. Each is accepted once.
  *
  * @source docs/reference/access.md, "Secrets in requests"
  */

@@ -32,6 +32,8 @@ const session = z.object({
   sinceMs: z.int(),
   address: z.string(),
   device: z.string(),
+  /** The sessions of releases up to 0.5.0 lack it. That ends them, because their cookies crossed the network in clear. */
+  isPrivate: z.literal(true),
 });
 export type Session = Readonly<z.infer<typeof session>>;
 
@@ -52,7 +54,7 @@ export class Sessions {
 
   /** Returns the token of a new session. If the disk has failed, the session lasts until the server stops. */
   async start(
-    holder: Omit<Session, "id" | "mark" | "sinceMs">,
+    holder: Omit<Session, "id" | "mark" | "sinceMs" | "isPrivate">,
     credential: string,
     replaced: Session | null = null,
   ): Promise<string> {
@@ -62,7 +64,8 @@ export class Sessions {
       id: this.#hashOf(token),
       mark: this.#hashOf(credential),
       sinceMs: this.#nowMs(),
-    };
+      isPrivate: true,
+    } as const;
     const withAdded = (before: readonly Session[]) => {
       const all = before.filter(({ id }) => id !== replaced?.id);
       const own = all.filter(({ role, account }) => role === holder.role && account === holder.account);

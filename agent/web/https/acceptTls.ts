@@ -14,7 +14,7 @@ const START_LIMIT_MS = 30_000;
 
 export type TlsModules = {
   /** Returns the key and the certificates. It is asked for each connection, so a new one applies at once. */
-  pem(): Promise<string>;
+  pem(socket: Socket): Promise<string>;
   onFault(error: unknown): void;
 };
 
@@ -27,7 +27,7 @@ export function acceptTls(server: Server, { pem, onFault }: TlsModules): () => v
   };
   let latest: { readonly pem: string; readonly tls: TlsServer } | undefined;
   const serveTls = async (socket: Socket) => {
-    const text = await pem();
+    const text = await pem(socket);
     const { createServer } = await import("node:tls");
     if (latest?.pem !== text) {
       const tls = createServer({ key: text, cert: text, handshakeTimeout: START_LIMIT_MS }, serveHttp);

@@ -2,7 +2,7 @@
 
 import { type Context, Hono } from "hono";
 import type * as z from "zod";
-import { addKey, type OwnerAccess, removeKey } from "../../app/access/ownerAccess.ts";
+import { addKey, allowHttp, type OwnerAccess, removeKey } from "../../app/access/ownerAccess.ts";
 import { hasAccounts } from "../../config/stored/accountsFiles.ts";
 import { scopeOfHash } from "../../config/stored/ownerFiles.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
@@ -17,6 +17,7 @@ import {
   choicesRequest,
   claimRequest,
   endSessionsRequest,
+  keyHttpRequest,
   keyRequest,
   newKeyRequest,
   passwordRequest,
@@ -90,6 +91,7 @@ function serveChoices(app: Hono, parts: PageParts): void {
   serve("/keys", newKeyRequest, ({ name, scope }, access) =>
     addKey(access, name, scope === "home" ? "home" : "look"),
   );
+  serve("/keys/http", keyHttpRequest, ({ name, allowsHttp }, access) => allowHttp(access, name, allowsHttp));
   serve("/keys/remove", keyRequest, ({ name }, access) => removeKey(access, name));
   serve("/sessions/end", endSessionsRequest, ({ ids }, { audit }) => endSessions(parts.sessions, ids, audit));
 }
@@ -144,7 +146,14 @@ async function stateOf(context: Context, parts: PageParts, session?: Session | n
     right: visitor?.right ?? null,
     wordKey: secrets.publicKey,
     choices: visitor && { isOpen, keepsProfile },
-    keys: isOwn ? keys.map(({ name, right, hash }) => ({ name, right, scope: scopeOfHash(hash) })) : [],
+    keys: isOwn
+      ? keys.map(({ name, right, hash, allowsHttp }) => ({
+          name,
+          right,
+          allowsHttp,
+          scope: scopeOfHash(hash),
+        }))
+      : [],
     visits: isOwn ? accessLog.all() : [],
   };
 }

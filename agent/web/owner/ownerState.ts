@@ -23,7 +23,12 @@ export type OwnerState = {
   /** Null if the browser may not view the dashboard. */
   readonly choices: { readonly isOpen: boolean; readonly keepsProfile: boolean } | null;
   /** The API keys. This list and `visits` are empty unless the owner is signed in. */
-  readonly keys: readonly { readonly name: string; readonly right: Right; readonly scope: KeyScope }[];
+  readonly keys: readonly {
+    readonly name: string;
+    readonly right: Right;
+    readonly scope: KeyScope;
+    readonly allowsHttp: boolean;
+  }[];
   readonly visits: readonly AccessEntry[];
   /** A new API key. It appears only in the response to the request that created it. */
   readonly newKey?: string;

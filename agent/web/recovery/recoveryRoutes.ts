@@ -8,7 +8,7 @@ import { type Context, Hono, type MiddlewareHandler } from "hono";
 import type * as z from "zod";
 import { continueAlone } from "../../app/backup/continueAlone.ts";
 import { actsForHousehold, auditOf, isInstaller, isOwner, ownerOrInstaller } from "../access/visitors.ts";
-import { clientOf, isFromOwnPage } from "../clients.ts";
+import { addressOf, clientOf, isFromOwnPage, isOverTls } from "../clients.ts";
 import { limitBody, ownPageOnly, refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
 import { emptyRequest } from "../requestSchemas.ts";
@@ -42,9 +42,11 @@ export function recoveryRoutes(parts: PageParts): Hono {
   serve(app, "/restore/open", passphraseRequest, async (_, context) =>
     (await restoring()).open(await parts.secrets.field(context, "passphrase")),
   );
-  serve(app, "/restore/start", restoreRequest, async (asked, context) =>
-    (await restoring()).start(asked, auditOf(context, parts)),
-  );
+  serve(app, "/restore/start", restoreRequest, async (asked, context) => {
+    // The browser has accepted only the present certificate, and would lose the gateway in the middle of the wizard.
+    if (isOverTls(context)) parts.keptPems.set(addressOf(context), (await parts.certificate()).pem);
+    return (await restoring()).start(asked, auditOf(context, parts));
+  });
   app.get("/", async (context) =>
     context.json(await (await import("./recoveryView.ts")).recoveryView(parts)),
   );

@@ -1,5 +1,6 @@
 /** Follows the operator's guides in one street of four gateways, from routine checks to a lost quorum. */
 
+import { hostname } from "node:os";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
@@ -61,7 +62,8 @@ class OakRoad {
     const adapt = (text: string) =>
       text
         .replace(/\/tmp\/|\/mnt\/usb\//g, "./")
-        .replace(/http:\/\/(oak-1\.local|192\.168\.1\.21)/, "http://127.0.0.1:8080")
+        .replaceAll("oak-1.local:80", `${hostname().split(".")[0]}.local:8080`)
+        .replace(":192.168.1.21", ":127.0.0.1")
         .replace("/dev/ttyUSB0", this.#port(3))
         .replace("--address /ip4/192.168.1.23/tcp/4001", networkFlags(3));
     return { ...reader, adapt };

@@ -2,7 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import { existsSync, watch } from "node:fs";
-import { appendFile, cp, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { appendFile, cp, mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
@@ -20,6 +20,8 @@ import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts
 import { eventually } from "../../support/base/until.ts";
 import { enrolmentOf, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 import { PASSWORD } from "../../support/web/accessWorld.ts";
+import { overTls } from "../../support/web/overNetwork.ts";
+import { OWN_CODE } from "../../support/web/pageWorld.ts";
 import { installerAt, keysWith, withGatewayPage } from "../../support/web/recoveryWorld.ts";
 
 const OLD_PORT = "/dev/serial/by-id/usb-old-adapter";
@@ -70,6 +72,34 @@ test("a backup and its code need the password once there is one", () =>
       assert.is((await listAudit(directory)).filter(({ action }) => action === "backup-made").length, 3);
     }),
   ));
+
+test("a restore brings the certificate back, and only the restoring browser keeps the new card's", () =>
+  withTemporaryDirectory(async (root) => {
+    let printed = "";
+    let backup = { file: Buffer.of(), code: "" };
+    await withGatewayPage(await gatewayIn(join(root, "old")), {}, async ({ url }) => {
+      printed = (await overTls(url, "/")).fingerprint256;
+      backup = await (await installerAt(url)).backUp();
+    });
+
+    const directory = join(root, "new");
+    await withGatewayPage(directory, { ports: [OLD_PORT] }, async ({ url, sealed }) => {
+      const { open, get } = await installerAt(url);
+      const { preview } = await open(backup.file, backup.code);
+      const session = await overTls(url, "/page/v1/session", {
+        body: await sealed("/page/v1/session", { code: OWN_CODE }),
+      });
+      assert.is.not(session.fingerprint256, printed);
+      const body = { id: preview.id, ports: [OLD_PORT] };
+      await overTls(url, "/page/v1/recovery/restore/start", { body, cookie: session.cookie.split(";")[0] });
+      await eventually("the restore has ended", async () => (await get("/restore")).kind === "done");
+
+      assert.is((await overTls(url, "/")).fingerprint256, session.fingerprint256);
+      assert.is((await overTls(url, "/", { localAddress: "127.0.0.2" })).fingerprint256, printed);
+      assert.is((await stat(join(directory, "owner/gateway.pem"))).mode & 0o077, 0);
+      assert.is((await listAudit(directory)).filter(({ action }) => action === "signed-in").length, 2);
+    });
+  }));
 
 test("the code on a sheet opens later backups, and only the present password fetches it, within the lockout", () =>
   withTemporaryDirectory(async (directory) =>

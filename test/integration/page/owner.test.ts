@@ -208,9 +208,9 @@ test("a key reads only its own home unless it is for the whole street, and the l
       );
       await world.ask(`${OWNER}/keys`, { name: "script" });
       assert.equal((await world.ask(OWNER)).body.keys, [
-        { name: "audit", right: "look", scope: "street" },
-        { name: "wall", right: "look", scope: "home" },
-        { name: "script", right: "look", scope: "home" },
+        { name: "audit", right: "look", scope: "street", allowsHttp: false },
+        { name: "wall", right: "look", scope: "home", allowsHttp: false },
+        { name: "script", right: "look", scope: "home", allowsHttp: false },
       ]);
     }),
   ));

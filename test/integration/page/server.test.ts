@@ -229,8 +229,7 @@ test("a founder's decisions, sessions and the encrypted key survive a restart, u
       const saved = async (body: object) => (await ask(`${API}/street/key/saved`, body, headers)).body;
       for (const body of [{ sealedKey: "" }, { sealedKey: btoa(file.body.slice(0, -1)) }])
         assert.is((await saved(body)).code, "PAGE_KEY_NOT_SAVED");
-      const again = await ask(`${API}/street/key?ending=.txt`, undefined, headers);
-      assert.match(again.headers.get("content-disposition")!, '"lindenstrasse-key.edso.txt"');
+      const again = await ask(`${API}/street/key`, undefined, headers);
       assert.is((await saved({ sealedKey: btoa(again.body) })).hasUnsavedKey, false);
       assert.is((await ask(`${API}/street/key`, undefined, headers)).status, 404);
     });

@@ -14,6 +14,7 @@ import { edso, SOUND_CONFIG, writeConfig } from "../../support/commands/cliWorld
 import { SURPLUS_OFF, TARIFF } from "../../support/fakes/fakeAgentView.ts";
 import { surplusAdvice } from "../../support/fakes/surplusAdvice.ts";
 import { withServer } from "../../support/web/apiWorld.ts";
+import { overTls } from "../../support/web/overNetwork.ts";
 import { householdIn, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 
 const ADVICE = surplusAdvice({}, [
@@ -45,7 +46,10 @@ function withGateway(act: (gateway: Gateway) => Promise<void>): Promise<void> {
         claim: ({ device }) => accept(noted(device) as never),
         withdraw: (device) => noted(device) as never,
       };
-      await writeConfig(directory, SOUND_CONFIG + CONTROLLERS);
+      await writeConfig(
+        directory,
+        `${SOUND_CONFIG}${CONTROLLERS}\npage: { origin: "https://energy.example.org" }\n`,
+      );
       const ask: Gateway["ask"] = async (key, to, body) => {
         const sent = body === undefined ? {} : { method: "POST", body: JSON.stringify(body) };
         const response = await fetch(new URL(to, url), {
@@ -130,6 +134,7 @@ test("a site has a key for each flat besides the household's twenty", () =>
       name: `${index}`,
       hash: "00",
       right: "look" as const,
+      allowsHttp: false,
     }));
     await files.choose({ keys });
     await files.newKey("flat", { device: "flat-1" });
@@ -176,6 +181,28 @@ test("Home Assistant's printed package claims with its key, and reads a sensor t
       "--gateway-url http://a/{{b}}",
     ])
       assert.is((await run(`surplus home-assistant ${HEATER} ${wrong}`)).exit, 64, wrong);
+  }));
+
+test("a controller on another computer gets an HTTPS address, and is told to accept the gateway's certificate", () =>
+  withGateway(async ({ run, url }) => {
+    const typed = url.replace("127.0.0.1", "edso.local");
+    const { uri, auth, insecure } = parse((await run(`surplus evcc --gateway-url ${typed}`)).out).meters[0]
+      .power;
+    assert.equal([new URL(uri).origin, insecure], [typed.replace("http", "https"), true]);
+    assert.is((await overTls(url, new URL(uri).pathname, { key: auth.token })).status, 200);
+
+    const claimAt = async (address: string) =>
+      parse((await run(`surplus home-assistant ${HEATER} --gateway-url ${address}`)).out).rest_command
+        .edso_heater_claim;
+    for (const [address, origin, verifies] of [
+      ["http://oak-1.local/", "https://oak-1.local:80", false],
+      ["https://oak-1.local:80", "https://oak-1.local:80", false],
+      ["https://energy.example.org", "https://energy.example.org", undefined],
+      [url, url, undefined],
+    ]) {
+      const { url: to, verify_ssl } = await claimAt(address);
+      assert.equal([to, verify_ssl], [`${origin}/api/v1/surplus/claim`, verifies]);
+    }
   }));
 
 test("sensors appear with the signal, expire after 30 s, and fall to zero with a claim", () => {

@@ -1,5 +1,6 @@
 /** The routers, the phone and the passing of time in the guest. A household uses only the phone. */
 import * as assert from "uvu/assert";
+import { HOTSPOT_ADDRESS } from "../../../agent/core/installation/wifi.ts";
 import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
 import { OFFLINE_SECONDS } from "../../../deploy/wifi/checkWifi.ts";
 import type { ConsoleGuest } from "../emulated/consoleGuest.ts";
@@ -82,7 +83,7 @@ ip netns exec phone sh -ec 'ip address flush wlan3
 wpa_supplicant -B -i wlan3 -c /run/phone.conf
 busybox udhcpc -i wlan3 -q -n -t 40 -T 2 -s /usr/local/bin/rig-address'`);
 
-    this.#origin = `http://${address}`;
+    this.#origin = address === HOTSPOT_ADDRESS ? `http://${address}` : `https://${address}:80`;
     const { wordKey } = await this.ask("owner");
     await this.ask("session", sealRequest("/page/v1/session", {}, { code }, wordKey));
   }
@@ -96,7 +97,8 @@ busybox udhcpc -i wlan3 -q -n -t 40 -T 2 -s /usr/local/bin/rig-address'`);
   async ask(route: string, body?: object) {
     const headers = `-H 'origin: ${this.#origin}' -H 'content-type: application/json'`;
     const data = body === undefined ? "" : `--data-raw ${quoted(JSON.stringify(body))}`;
-    const options = "--silent --show-error --fail-with-body --max-time 120 -b /run/cookies -c /run/cookies";
+    const options =
+      "--insecure --silent --show-error --fail-with-body --max-time 120 -b /run/cookies -c /run/cookies";
     return JSON.parse(
       await this.onPhone(`curl ${options} ${headers} ${data} ${this.#origin}/page/v1/${route}`),
     );

@@ -44,7 +44,7 @@ type Tour = (typeof LANGUAGES)["en-GB"] & {
   shows(tab: Tab, text: string, name: string): Promise<void>;
 };
 
-/** The browser must resolve `*.local` to loopback, because it counts a loopback address as a secure connection. */
+/** The browser must resolve `*.local` to loopback, so that the tour uses HTTPS. */
 export function adminTour(
   browser: Chromium,
   locale: keyof typeof LANGUAGES,
@@ -106,11 +106,7 @@ async function invite(tour: Tour, tab: Tab): Promise<string> {
   const port = /^listen: .*tcp\/(\d+)/m.exec(await readFile(street.path(ADMIN, "edso.yaml"), "utf8"))?.[1];
   await giveAdminKey(tab, { file: street.path("key.edso"), passphrase: PASSPHRASE });
   await tab.fill(t.invite.address, `127.0.0.1:${port}`);
-  await shows(tab, "HTTPS", "invite");
-  assert.is(
-    await tab.evaluate("document.querySelector('.notice a').href"),
-    tab.page.url().replace("http", "https"),
-  );
+  await shows(tab, t.invite.make, "invite");
   await tab.press(t.invite.make);
   await shows(tab, t.invite.care, "invitation");
   const code = await tab.evaluate(`document.querySelector(".invitation").textContent`);

@@ -10,6 +10,7 @@ import {
   type Locator,
   type Page,
 } from "playwright-core";
+import { privateOrigin } from "../../../agent/base/httpsAddress.ts";
 
 /** A wait fails with the page's text shortly before the test runner would end the file for making no progress. */
 export const WAIT_MS = 280_000;
@@ -79,11 +80,12 @@ export class Chromium {
     return new Chromium(await chromium.launch(launchOptions(language, hosts)), language);
   }
 
-  /** Opens a tab with its own cookies, like another phone. */
+  /** Opens a tab with its own cookies, like another phone. Its user has accepted every certificate. */
   async open(url: string, look: Look, device: BrowserContextOptions = {}): Promise<Tab> {
     const page = await this.#browser.newPage({
       locale: this.#language,
       isMobile: look.width <= WIDEST_PHONE,
+      ignoreHTTPSErrors: true,
       ...device,
     });
     page.setDefaultTimeout(WAIT_MS);
@@ -121,8 +123,9 @@ export class Tab {
     page.on("download", (download) => this.#downloads.push(download));
   }
 
+  /** Opens a gateway's address over HTTPS unless it is on loopback, as a bookmark does. */
   async go(url: string): Promise<void> {
-    await this.page.goto(url);
+    await this.page.goto(url.replace(/^http:\/\/[^/#]+/, privateOrigin));
   }
 
   /** Closes the tab, so that its timers and animations stop using the processor. */

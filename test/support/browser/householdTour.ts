@@ -80,7 +80,7 @@ export async function openFirstDay(tab: Tab, demo: DemoProcess, screen: "history
 export async function householdTour(street: DemoWithPage, { intervals, step, at }: Tour): Promise<void> {
   const { demo, url, code, name } = street;
   // Use a host name as on an SD card, because browsers trust loopback more than they trust a real gateway.
-  const origin = url.replace("127.0.0.1", "edso.local");
+  const origin = url.replace("http://127.0.0.1", "https://edso.local");
   const browser = await Chromium.start("en-GB", { "edso.local": "127.0.0.1" });
   try {
     const tab = await browser.open(origin, PHONE);

@@ -40,15 +40,23 @@ export function ApiKeys({ action }: { readonly action: Action }): VNode {
     return null;
   };
 
+  const allow = (name: string, allowsHttp: boolean) =>
+    action.run(async () => faultOf(await actAsOwner("keys/http", { name, allowsHttp })));
+
   return (
     <Section title={texts.title}>
       <p class="quiet">{texts.lead}</p>
       <ul class="rows">
-        {owner.value.keys.map(({ name, right, scope }) => (
+        {owner.value.keys.map(({ name, right, scope, allowsHttp }) => (
           <li key={name}>
             <div>
               {isolateName(name)}
               <small>{texts.rights[right === "change" ? right : scope]}</small>
+              <Checkbox
+                label={texts.allowsHttp}
+                isChecked={allowsHttp}
+                onChange={(isOn) => allow(name, isOn)}
+              />
             </div>
             <Button onClick={() => action.run(() => remove(name))}>{texts.remove}</Button>
           </li>

@@ -1,4 +1,4 @@
-/** The part of the access screen in which the owner changes to HTTPS, requires it and installs a certificate. */
+/** The part of the access screen in which the owner sees the certificate for HTTPS, and can install another. */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -6,13 +6,11 @@ import type { HttpsView } from "../../../web/https/httpsRoutes.ts";
 import { act } from "../../gateway.ts";
 import { useAction } from "../../shared/action.ts";
 import { FileField } from "../../shared/fields.tsx";
-import { Button, Form, FormFault, LinkButton, Submit } from "../../shared/form.tsx";
+import { Button, Form, FormFault, Submit } from "../../shared/form.tsx";
 import { dateText } from "../../shared/format.ts";
-import { fingerprintText, httpsAddress } from "../../shared/httpsAddress.ts";
 import { Section } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { faultOf } from "../owner.ts";
-import { SwitchRow } from "../switchRow.tsx";
 
 type Props = HttpsView & { onChanged(): Promise<unknown> };
 
@@ -20,12 +18,12 @@ type Props = HttpsView & { onChanged(): Promise<unknown> };
 const MAX_FILE_BYTES = 8_192;
 const dayText = dateText({ dateStyle: "long" });
 
-export function Https({ isInUse, isRequired, certificate, onChanged }: Props): VNode {
+export function Https({ isInUse, certificate, onChanged }: Props): VNode {
   const texts = laterTexts.access.https;
   const action = useAction();
   const [files, setFiles] = useState<Readonly<Record<string, File | null>>>({});
-  const send = async (route: string, body: object) => {
-    const fault = faultOf(await act(`https/${route}`, body), texts.refusals);
+  const send = async (pem: string | null) => {
+    const fault = faultOf(await act("https/certificate", { pem }), texts.refusals);
     await onChanged();
     return fault;
   };
@@ -33,7 +31,7 @@ export function Https({ isInUse, isRequired, certificate, onChanged }: Props): V
     const chosen = Object.values(files).filter((file) => file !== null);
     if (chosen.some(({ size }) => size > MAX_FILE_BYTES))
       return { text: texts.refusals.OWNER_CERTIFICATE_INVALID };
-    return send("certificate", { pem: (await Promise.all(chosen.map((file) => file.text()))).join("\n") });
+    return send((await Promise.all(chosen.map((file) => file.text()))).join("\n"));
   };
   const fileField = (id: "chain" | "key") => (
     <FileField id={id} label={texts[id]} onChange={(file) => setFiles({ ...files, [id]: file })} />
@@ -42,35 +40,20 @@ export function Https({ isInUse, isRequired, certificate, onChanged }: Props): V
   return (
     <Section title={texts.title}>
       <p class="quiet">{certificate.isOwners ? texts.owners(dayText(certificate.untilMs)) : texts.own}</p>
-      <code>{fingerprintText(certificate.fingerprint)}</code>
+      <code>{certificate.fingerprint.replaceAll(":", " ")}</code>
       <FormFault action={action} />
-      {location.protocol === "http:" && (
-        <LinkButton href={`${httpsAddress(location)}#/access`} text={texts.open} />
-      )}
       {isInUse && (
-        <>
-          <ul class="rows">
-            <SwitchRow
-              id="https"
-              {...texts.required}
-              isOn={isRequired}
-              onToggle={() => action.run(() => send("require", { isRequired: !isRequired }))}
-            />
-          </ul>
-          <details>
-            <summary>{texts.other}</summary>
-            <Form action={action} onSubmit={install}>
-              {fileField("chain")}
-              {fileField("key")}
-              <Submit kind="plain">{texts.install}</Submit>
-            </Form>
-            {certificate.isOwners && (
-              <Button onClick={() => action.run(() => send("certificate", { pem: null }))}>
-                {texts.remove}
-              </Button>
-            )}
-          </details>
-        </>
+        <details>
+          <summary>{texts.other}</summary>
+          <Form action={action} onSubmit={install}>
+            {fileField("chain")}
+            {fileField("key")}
+            <Submit kind="plain">{texts.install}</Submit>
+          </Form>
+          {certificate.isOwners && (
+            <Button onClick={() => action.run(() => send(null))}>{texts.remove}</Button>
+          )}
+        </details>
       )}
     </Section>
   );

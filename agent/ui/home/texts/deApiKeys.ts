@@ -11,6 +11,7 @@ export const deApiKeys: typeof enApiKeys = {
   readsStreet: "Sie darf auch Verbrauch und Kontostand aller anderen Haushalte lesen",
   make: "API-Schlüssel erstellen",
   once: "Kopieren Sie den Schlüssel jetzt. Er wird nicht noch einmal angezeigt.",
+  allowsHttp: "Unverschlüsseltes HTTP erlauben, das andere im Netzwerk mitlesen können",
   remove: "Entfernen",
   rights: {
     home: "Liest Ihren Haushalt und die Summen der Gemeinschaft",

@@ -9,6 +9,7 @@ export const enApiKeys = {
   readsStreet: "Also let it read the consumption and balances of all other homes",
   make: "Create API key",
   once: "Copy the key now. It will not be shown again.",
+  allowsHttp: "Allow plain HTTP, which others on your network can read",
   remove: "Remove",
   rights: {
     home: "Reads your home and the street’s totals",
