@@ -1,4 +1,5 @@
 /** Renders a card's label for the terminal, and adds it to a page from which all labels are printed together. */
+import { X509Certificate } from "node:crypto";
 import { join } from "node:path";
 import { renderSVG, renderUnicodeCompact } from "uqr";
 import { HOTSPOT_PAGE, type Hotspot } from "../../agent/core/installation/wifi.ts";
@@ -27,6 +28,8 @@ export type Label = {
   readonly code: string;
   readonly wifiNames: readonly string[];
   readonly hotspot: Hotspot;
+  /** The certificate for HTTPS. */
+  readonly pem: string;
 };
 
 /** Returns the label as text, with a QR code that opens the setup wizard. */
@@ -37,6 +40,7 @@ export function labelText(label: Label): string {
     picture,
     `Address      ${addressOf(label)}`,
     `Setup code   ${label.code}`,
+    `Certificate  ${fingerprintOf(label)}`,
     `Network      ${networkOf(label) ?? "a cable, because Imager has set up no Wi-Fi"}`,
     `Own Wi-Fi    ${name}, with the password ${password}`,
   ].join("\n");
@@ -75,6 +79,7 @@ function labelHtml(label: Label, nowMs: number): string {
     `Setup code <b>${label.code}</b>`,
     escaped(networkOf(label) ?? "Network cable"),
     `<small>After 5 minutes without a network, join the Wi-Fi <b>${name}</b> with the password <b>${password}</b> and open ${HOTSPOT_PAGE}</small>`,
+    `<small>Certificate (SHA-256): ${fingerprintOf(label)}</small>`,
     `<small>${time}</small>`,
   ];
   return `<section>${renderSVG(linkOf(label), { border: QUIET_ZONE })}<p>${lines.join("<br>")}</p></section>\n`;
@@ -84,6 +89,10 @@ function labelHtml(label: Label, nowMs: number): string {
 function networkOf({ wifiNames }: Label): string | null {
   const names = wifiNames.map((name) => `"${name.replace(/\p{C}/gu, "?")}"`);
   return names.length === 0 ? null : `Wi-Fi ${names.join(" or ")}`;
+}
+
+function fingerprintOf({ pem }: Label): string {
+  return new X509Certificate(pem).fingerprint256.replaceAll(":", " ");
 }
 
 function escaped(text: string): string {

@@ -1,7 +1,8 @@
 /** Adds the package and the files that install it to a card's boot partition. Running it again changes nothing. */
-import { randomBytes } from "node:crypto";
+import { createPrivateKey, randomBytes, X509Certificate } from "node:crypto";
 import { existsSync, readFileSync, rmSync, statfsSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { selfSigned } from "../../agent/app/access/selfSigned.ts";
 import { type Hotspot, hotspotLine, readHotspot } from "../../agent/core/installation/wifi.ts";
 import {
   readShortCode,
@@ -40,9 +41,11 @@ export type PreparedCard = ImagerCard &
     /** The setup code, formatted for display. */
     readonly code: string;
     readonly hotspot: Hotspot;
+    /** The certificate for HTTPS and its key. The card brings it, so that the label can show its fingerprint. */
+    readonly pem: string;
   };
 
-type Secrets = Pick<PreparedCard, "code" | "hotspot">;
+type Secrets = Pick<PreparedCard, "code" | "hotspot" | "pem">;
 
 /**
  * Prepares the boot partition at `path`. Everything is checked before the first write, and a card keeps its secrets.
@@ -78,7 +81,18 @@ function secretsOf({ path, hostName }: ImagerCard): Secrets {
   return {
     code: showShortCode(readShortCode(earlier("code")) ?? shortCodeOf(randomBytes(SHORT_CODE_BYTES))),
     hotspot: readHotspot(earlier("hotspot")) ?? newHotspot(hostName),
+    pem: certificateIn(earlier("certificate")) ?? selfSigned(hostName),
   };
+}
+
+/** Returns null if the setting is missing or damaged. */
+function certificateIn(base64: string): string | null {
+  try {
+    const pem = atob(base64);
+    return new X509Certificate(pem).checkPrivateKey(createPrivateKey(pem)) ? pem : null;
+  } catch {
+    return null;
+  }
 }
 
 function refuseForeignHook(path: string): void {
@@ -105,7 +119,7 @@ async function writeCard(
   card: ImagerCard,
   deb: CardPackage,
   boot: BootSettings,
-  { code, hotspot }: Secrets,
+  { code, hotspot, pem }: Secrets,
 ): Promise<void> {
   const { path, hostName, correctedUserData } = card;
   const { config, cmdline, boards } = boot;
@@ -115,7 +129,7 @@ async function writeCard(
   const own = `name=${hostName}\nrtc=${rtcOf(boards)?.id ?? ""}\n`;
   await write(
     SETTINGS,
-    `sha256=${deb.sha256}\ncode=${code}\nurl=${deb.updateUrl ?? ""}\n${own}hotspot=${hotspotLine(hotspot)}\n`,
+    `sha256=${deb.sha256}\ncode=${code}\nurl=${deb.updateUrl ?? ""}\n${own}hotspot=${hotspotLine(hotspot)}\ncertificate=${btoa(pem)}\n`,
   );
   if (correctedUserData !== null) await write("user-data", correctedUserData);
 

@@ -77,6 +77,12 @@ store_setup_code() {
   must mv "$data/claim-code.card" "$data/claim-code"
 }
 
+# The label has the fingerprint of this certificate.
+store_certificate() {
+  must install -d -o edso -g edso -m 700 "$data/owner"
+  setting certificate | base64 -d | must install -o edso -g edso -m 600 /dev/stdin "$data/owner/gateway.pem" || exit 1
+}
+
 # edso compares the host name with the label's, and sets clock.trust for a real-time clock in a new configuration.
 record_card() {
   for key in name rtc; do
@@ -114,6 +120,7 @@ install_edso() {
   must systemd-tmpfiles --create edso.conf
   record_card
   store_setup_code
+  store_certificate
   store_hotspot
   must dpkg_when_free --configure edso
   sync

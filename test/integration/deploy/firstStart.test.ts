@@ -12,6 +12,7 @@ import { OLD, UpdateWorld } from "./updateWorld.ts";
 
 const BOOT = "/boot/firmware";
 const CODE = "/var/lib/edso/claim-code";
+const CERTIFICATE = "/var/lib/edso/owner/gateway.pem";
 const URL = "https://example.org/edso.edso-update";
 const PATH = "PATH=/root/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 /** The copy runs no systemd and is no Pi. Its `sync` counts down, and then ends the script as a power cut would. */
@@ -36,6 +37,7 @@ else {
   };
   const start = async (flushes = -1) => (await run("edso/install.sh", flushes)).exit;
   let code = "";
+  let pem = "";
   let hotspot = {};
 
   test.before.each(async () => {
@@ -47,7 +49,11 @@ else {
     await world.put("/root/architecture", "arm64\n");
     writeImagerCard(system.path(BOOT));
     await withTemporaryDirectory(async (folder) => {
-      ({ code, hotspot } = await prepareCard(system.path(BOOT), writeInstallerFolder(folder, deb, URL), []));
+      ({ code, hotspot, pem } = await prepareCard(
+        system.path(BOOT),
+        writeInstallerFolder(folder, deb, URL),
+        [],
+      ));
     });
   });
   test.after(() => world.stop());
@@ -57,6 +63,8 @@ else {
     for (const path of [CODE, `${CODE}.label`]) assert.is(await world.read(path), `${code}\n`);
     assert.is(statSync(system.path(CODE)).mode & 0o777, 0o600);
     assert.is((await system.run("stat", "--format=%U", CODE, `${CODE}.label`)).out, "edso\nedso\n");
+    assert.is(await world.read(CERTIFICATE), pem);
+    assert.is((await system.run("stat", "--format=%a %U", CERTIFICATE)).out, "600 edso\n");
     assert.is(await world.read("/var/lib/edso-wifi/hotspot"), `edso-oak-1 ${hotspot.password}\n`);
     assert.is((await system.run("stat", "--format=%a %U %G", "/var/lib/edso-wifi")).out, "750 root edso\n");
     assert.is(await world.read("/etc/edso/update.conf"), `EDSO_UPDATE_URL=${URL}\n`);

@@ -237,7 +237,13 @@ export const ROWS: readonly Row[] = [
   {
     rule: "deploy-imports",
     from: /^deploy\/card\//,
-    may: [/^deploy\//, /^agent\/(core|input)\//, /^firmware-config\/(?!main\.ts$)/, NODE, NPM],
+    may: [
+      /^deploy\//,
+      /^agent\/(core\/|input\/|app\/access\/selfSigned\.ts$)/,
+      /^firmware-config\/(?!main\.ts$)/,
+      NODE,
+      NPM,
+    ],
   },
   {
     rule: "deploy-imports",

@@ -1,5 +1,6 @@
 /** `npm run card` on the cards that installers have, and on the drives that they name by mistake. */
 import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
 import {
   appendFileSync,
   mkdirSync,
@@ -15,6 +16,7 @@ import { renderSVG } from "uqr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { parse } from "yaml";
+import { selfSigned } from "../../../../agent/app/access/selfSigned.ts";
 import { keepLabel, labelText } from "../../../../deploy/card/label.ts";
 import { prepareCard } from "../../../../deploy/card/prepareCard.ts";
 import { readRecord } from "../../../../deploy/installer/installerFolder.ts";
@@ -62,14 +64,14 @@ test("adds the package, its address and a code, and keeps Imager's settings byte
     const kept = ["user-data", "meta-data", "network-config", "config.txt"];
     const before = kept.map(read);
     const cmdline = read("cmdline.txt");
-    const { hostName, code, wifiNames, hotspot } = await prepare();
+    const { hostName, code, wifiNames, hotspot, pem } = await prepare();
     assert.equal([hostName, wifiNames], ["oak-1", []]);
     assert.equal(kept.map(read), before);
     assert.is(read("cmdline.txt"), `${cmdline} cgroup_enable=memory`);
     assert.is(read("edso/edso.deb"), "first package");
     assert.is(
       read("edso/settings"),
-      `sha256=${deb.sha256}\ncode=${code}\nurl=${URL}\nname=oak-1\nrtc=\nhotspot=edso-oak-1 ${hotspot.password}\n`,
+      `sha256=${deb.sha256}\ncode=${code}\nurl=${URL}\nname=oak-1\nrtc=\nhotspot=edso-oak-1 ${hotspot.password}\ncertificate=${btoa(pem)}\n`,
     );
     assert.match(read("vendor-data"), /^#cloud-boothook\n#!\/bin\/sh\n/);
     assert.match(read("status.txt"), /^The card is prepared/);
@@ -210,7 +212,11 @@ test("two HATs on one port are refused", () =>
     assert.match(await refusalOf(() => prepare("rs485-can-hat", "rs422-rs485-hat")), /^CARD_BOARD.*both use/),
   ));
 
-const WIFI = { wifiNames: [], hotspot: { name: "edso-oak-1", password: "abcd-efgh-jkmn" } };
+const WIFI = {
+  pem: selfSigned("oak-1"),
+  wifiNames: [],
+  hotspot: { name: "edso-oak-1", password: "abcd-efgh-jkmn" },
+};
 
 test("the label names Imager's Wi-Fi network as text, and has a password that no other card has", () =>
   withCard(async (first) =>
@@ -230,6 +236,27 @@ test("the label names Imager's Wi-Fi network as text, and has a password that no
       assert.is.not((await second.prepare()).hotspot.password, password);
     }),
   ));
+
+test("the label has the fingerprint of the card's certificate, which changes only if it is damaged", () =>
+  withCard(async ({ prepare, edit, read, folder }) => {
+    const fingerprint = () => {
+      const der = atob(
+        /CERTIFICATE-+([^-]+)/.exec(atob(/certificate=(.*)/.exec(read("edso/settings"))[1]))[1],
+      );
+      return createHash("sha256").update(der, "latin1").digest("hex").toUpperCase().match(/../g).join(" ");
+    };
+    const card = await prepare();
+    const first = fingerprint();
+    await keepLabel(folder, card, 0);
+    for (const label of [labelText(card), readFileSync(join(folder, "labels.html"), "utf8")])
+      assert.match(label, first);
+
+    await prepare();
+    assert.is(fingerprint(), first);
+    edit("edso/settings", /.{200}\n$/, "");
+    assert.match(labelText(await prepare()), fingerprint());
+    assert.is.not(fingerprint(), first);
+  }));
 
 test("the page has each label once, and a name that Imager has remembered is reported", () =>
   withCard(async ({ folder }) => {
