@@ -1,7 +1,6 @@
 /**
- * Handles requests from a founding gateway that wants to add this gateway to a street. An unauthenticated
- * client learns only this gateway's name and public key. Only a client that has proved that it knows the
- * setup code can change anything.
+ * Handles requests from a founding gateway that wants to add this gateway to a street. Only a client that has
+ * proved that it knows the setup code learns anything about the home, or can change anything.
  */
 
 import { readFile } from "node:fs/promises";
@@ -16,19 +15,17 @@ import { openGenesisFile } from "../../core/membership/genesisFile.ts";
 import {
   afterWrongCode,
   beginRun,
-  encodeAnswer,
-  type Founder,
   keysOf,
   lockoutSeconds,
+  MAX_FOUNDER_BYTES,
   NO_LOCKOUT,
-  type Note,
+  type NoteKind,
+  openNote,
   type PairingKeys,
   type PairingLockout,
-  partyData,
   readFounder,
   readHello,
   readNote,
-  verifyNote,
   writeNote,
 } from "../../core/membership/pairing.ts";
 import { recordOfferDecoder } from "../../core/membership/recordOffer.ts";
@@ -62,7 +59,7 @@ export type FounderRequestOptions = {
 };
 
 /** A pairing run that is waiting for the proof of the setup code. */
-type Run = { readonly founder: Founder; readonly keys: PairingKeys; readonly untilMs: number };
+type Run = { readonly keys: PairingKeys; readonly untilMs: number };
 
 /**
  * The maximum number of concurrent pairing runs. Each run costs this gateway CPU time and gives an attacker
@@ -143,20 +140,17 @@ export class FounderRequestHandler {
    */
   async #hello(body: Uint8Array): Promise<Uint8Array> {
     const { gateway } = this.#options;
-    const hello = accepted(readHello(body));
-    const founder = accepted(readFounder(hello.data));
-    const { enrolment } = await this.#waiting();
+    const { sessionId, share: heard } = accepted(readHello(body));
+    await this.#waiting();
     const nowMs = this.#checkLockout();
     for (const [id, { untilMs }] of this.#runs) if (untilMs <= nowMs) this.#runs.delete(id);
     if (this.#runs.size >= MAX_RUNS) throw new Refused("BUSY", RUN_MS / 1000);
     const code = await ownClaimCode(gateway.dataDirectory, () => gateway.drawBytes(SHORT_CODE_BYTES));
-    const { scalar, share } = beginRun(code, hello.sessionId, gateway.drawBytes(SCALAR_RANDOM_BYTES));
-    const own = { share, data: partyData(enrolment.body) };
-    const { sessionId } = hello;
-    const keys = keysOf({ sessionId, scalar, heard: hello.share, founder: hello, neighbour: own });
+    const { scalar, share } = beginRun(code, sessionId, gateway.drawBytes(SCALAR_RANDOM_BYTES));
+    const keys = keysOf({ sessionId, scalar, heard, founder: heard, neighbour: share });
     if (keys === null) throw new Refused("MALFORMED");
-    this.#runs.set(idOf(sessionId), { founder, keys, untilMs: nowMs + RUN_MS });
-    return encodeAnswer(own);
+    this.#runs.set(idOf(sessionId), { keys, untilMs: nowMs + RUN_MS });
+    return share;
   }
 
   /**
@@ -165,40 +159,42 @@ export class FounderRequestHandler {
    */
   async #code(body: Uint8Array): Promise<Uint8Array> {
     const { gateway, logger } = this.#options;
-    const note = accepted(readNote(body, 0));
+    const note = accepted(readNote(body, MAX_FOUNDER_BYTES));
     const household = await this.#waiting();
     const nowMs = this.#checkLockout();
     const run = this.#runs.get(idOf(note.id));
     this.#runs.delete(idOf(note.id));
     if (run === undefined || run.untilMs <= nowMs) throw new Refused("MALFORMED");
-    if (verifyNote(note, "code known", run.keys.proof).kind !== "accept") {
+    const proof = openNote(note, "code known", run.keys.proof);
+    if (proof.kind !== "accept") {
       this.#lockout = afterWrongCode(this.#lockout, nowMs);
       throw new Refused("CODE_WRONG", lockoutSeconds(this.#lockout, nowMs));
     }
     this.#lockout = NO_LOCKOUT;
-    const { microgridId, name } = run.founder;
+    const founder = accepted(readFounder(proof.value));
+    const { microgridId, name } = founder;
     const enrolled = await renewEnrolment(gateway, household, microgridId);
     await forgetOfferedTerms(gateway.dataDirectory);
-    await keepOwnFounder(gateway.dataDirectory, { ...run.founder, key: run.keys.notes });
+    await keepOwnFounder(gateway.dataDirectory, { ...founder, key: run.keys.notes });
     logger.info("founding.confirmed", { founder: name, microgridId });
-    return writeNote("enrolled", run.keys.notes, note.id, encode(cborEnrolment(enrolled)));
+    return writeNote("enrolled", run.keys.notes, note.id, encode(cborEnrolment(enrolled)), gateway.drawBytes);
   }
 
   /** Signs the enrolment again just before the genesis is signed, because the addresses may have changed. */
   async #renew(body: Uint8Array): Promise<Uint8Array> {
     const household = await this.#waiting();
-    const { note, founder } = await this.#fromFounder(accepted(readNote(body, 0)), "renew");
+    const { founder, reply } = await this.#fromFounder(body, "renew", 0);
     const enrolled = await renewEnrolment(this.#options.gateway, household, founder.microgridId);
-    return writeNote("renewed", founder.key, note.id, encode(cborEnrolment(enrolled)));
+    return reply("renewed", encode(cborEnrolment(enrolled)));
   }
 
   /** Stores the street's terms for records, and responds whether the household has accepted them. */
   async #terms(body: Uint8Array): Promise<Uint8Array> {
     await this.#waiting();
-    const { note, founder } = await this.#fromFounder(accepted(readNote(body, MAX_OFFER_BYTES)), "terms");
-    const offer = accepted(decode(note.content, recordOfferDecoder, MAX_OFFER_BYTES));
+    const { content, reply } = await this.#fromFounder(body, "terms", MAX_OFFER_BYTES);
+    const offer = accepted(decode(content, recordOfferDecoder, MAX_OFFER_BYTES));
     const isAccepted = await keepOfferedTerms(this.#options.gateway.dataDirectory, offer);
-    return writeNote("terms seen", founder.key, note.id, encode(isAccepted));
+    return reply("terms seen", encode(isAccepted));
   }
 
   /**
@@ -208,30 +204,35 @@ export class FounderRequestHandler {
   async #genesis(body: Uint8Array): Promise<Uint8Array> {
     const { gateway, logger } = this.#options;
     const { dataDirectory, verify } = gateway;
-    const read = accepted(readNote(body, MAX_CARRIED_GENESIS_BYTES));
-    const { note, founder } = await this.#fromFounder(read, "genesis");
-    const kept = writeNote("genesis kept", founder.key, note.id, NOTHING);
+    const { content, founder, reply } = await this.#fromFounder(body, "genesis", MAX_CARRIED_GENESIS_BYTES);
+    const kept = reply("genesis kept", NOTHING);
     const path = genesisPath(dataDirectory);
     const before = await readFile(path).catch(() => null);
     if (before !== null) {
-      if (equalBytes(before, note.content)) return kept;
+      if (equalBytes(before, content)) return kept;
       throw new Refused("IN_STREET");
     }
-    const opened = openGenesisFile(note.content, verify);
+    const opened = openGenesisFile(content, verify);
     if (opened.kind !== "accept" || opened.value.genesis.body.microgridId !== founder.microgridId)
       throw new Refused("GENESIS_REFUSED");
     // Never overwrite a genesis that this gateway has obtained in the meantime.
-    if (!(await createDurably(path, note.content))) throw new Refused("IN_STREET");
+    if (!(await createDurably(path, content))) throw new Refused("IN_STREET");
     await makeGatewayOwn(dataDirectory);
     logger.info("founding.joined", { founder: founder.name, microgridId: founder.microgridId });
     return kept;
   }
 
-  async #fromFounder(note: Note, kind: "renew" | "terms" | "genesis") {
-    const founder = await readOwnFounder(this.#options.gateway.dataDirectory);
-    if (founder === null || verifyNote(note, kind, founder.key).kind !== "accept")
-      throw new Refused("NOT_YOURS");
-    return { note, founder };
+  /** Opens a note from the founder that has confirmed this gateway. `reply` writes the response to it. */
+  async #fromFounder(body: Uint8Array, kind: NoteKind, maxBytes: number) {
+    const { dataDirectory, drawBytes } = this.#options.gateway;
+    const note = accepted(readNote(body, maxBytes));
+    const founder = await readOwnFounder(dataDirectory);
+    const opened = founder && openNote(note, kind, founder.key);
+    if (founder === null || opened?.kind !== "accept") throw new Refused("NOT_YOURS");
+
+    const reply = (replyKind: NoteKind, content: Uint8Array) =>
+      writeNote(replyKind, founder.key, note.id, content, drawBytes);
+    return { founder, content: opened.value, reply };
   }
 
   /** Returns this gateway's household, or refuses the request if the gateway is not free to join a street. */

@@ -21,10 +21,8 @@ import {
   ID_BYTES,
   keysOf,
   type NoteKind,
-  readAnswer,
+  openNote,
   readNote,
-  readParty,
-  verifyNote,
   writeNote,
 } from "../../core/membership/pairing.ts";
 import { cborRecordOffer, type RecordOffer } from "../../core/membership/recordOffer.ts";
@@ -56,20 +54,14 @@ export async function proveCode(confirmation: Confirmation, gateway: OwnGateway)
   const { founder, neighbour, code } = confirmation;
   const sessionId = gateway.drawBytes(ID_BYTES);
   const { scalar, share } = beginRun(code, sessionId, gateway.drawBytes(SCALAR_RANDOM_BYTES));
-  const own = { share, data: founderData(founder) };
-  const answered = readAnswer(await ask(neighbour, "hello", encodeHello({ sessionId, ...own })));
-  const party = answered.kind === "accept" ? readParty(answered.value.data) : answered;
-  if (answered.kind !== "accept" || party.kind !== "accept")
-    throw malformed(neighbour, "its first response is invalid");
-  const { value: heard } = answered;
-  const keys = keysOf({ sessionId, scalar, heard: heard.share, founder: own, neighbour: heard });
+  const heard = await ask(neighbour, "hello", encodeHello({ sessionId, share }));
+  const keys = keysOf({ sessionId, scalar, heard, founder: share, neighbour: heard });
   if (keys === null) throw malformed(neighbour, "its key exchange value is invalid");
-  const proof = writeNote("code known", keys.proof, sessionId, NOTHING);
+
+  const proof = writeNote("code known", keys.proof, sessionId, founderData(founder), gateway.drawBytes);
   const body = await ask(neighbour, "code", proof);
   const content = validateResponse(neighbour, body, { kind: "enrolled", key: keys.notes, id: sessionId });
   const enrolled = validateNeighbourEnrolment(neighbour, content, founder.microgridId, gateway.verify);
-  if (!equalBytes(enrolled.body.publicKey, party.value.publicKey))
-    throw malformed(neighbour, "its enrolment has a different key");
   const { host, port } = neighbour;
   return { enrolment: enrolled, key: keys.notes, host, port, hasGenesis: false };
 }
@@ -84,7 +76,7 @@ export async function renewHome(home: Home, gateway: OwnGateway): Promise<Home> 
   const { body } = home.enrolment;
   const id = gateway.drawBytes(ID_BYTES);
   const address = { ...home, name: body.name };
-  const answered = await ask(address, "renew", writeNote("renew", home.key, id, NOTHING));
+  const answered = await ask(address, "renew", writeNote("renew", home.key, id, NOTHING, gateway.drawBytes));
   const content = validateResponse(home, answered, { kind: "renewed", key: home.key, id });
   const enrolled = validateNeighbourEnrolment(home, content, body.microgridId, gateway.verify);
   if (enrolledMember(enrolled.body) !== enrolledMember(body)) throw malformed(home, "its key has changed");
@@ -100,7 +92,11 @@ export async function renewHome(home: Home, gateway: OwnGateway): Promise<Home> 
 export async function sendGenesis(home: Home, genesis: Uint8Array, gateway: OwnGateway): Promise<Home> {
   const id = gateway.drawBytes(ID_BYTES);
   const address = { ...home, name: home.enrolment.body.name };
-  const answered = await ask(address, "genesis", writeNote("genesis", home.key, id, genesis));
+  const answered = await ask(
+    address,
+    "genesis",
+    writeNote("genesis", home.key, id, genesis, gateway.drawBytes),
+  );
   validateResponse(home, answered, { kind: "genesis kept", key: home.key, id });
   return { ...home, hasGenesis: true };
 }
@@ -112,7 +108,7 @@ export async function sendGenesis(home: Home, genesis: Uint8Array, gateway: OwnG
  */
 export async function sendTerms(home: Home, offer: RecordOffer, gateway: OwnGateway): Promise<boolean> {
   const id = gateway.drawBytes(ID_BYTES);
-  const note = writeNote("terms", home.key, id, encode(cborRecordOffer(offer)));
+  const note = writeNote("terms", home.key, id, encode(cborRecordOffer(offer)), gateway.drawBytes);
   const answered = await askNeighbour(home, "terms", note);
   if (answered.kind === "refused")
     throw refused(home.enrolment.body.name, answered.refusal, answered.seconds);
@@ -130,7 +126,7 @@ function validateResponse(
   const note = readNote(body, MAX_ENROLMENT_BYTES);
   if (note.kind !== "accept" || !equalBytes(note.value.id, id))
     throw malformed(address, "its response is invalid");
-  const verdict = verifyNote(note.value, kind, key);
+  const verdict = openNote(note.value, kind, key);
   if (verdict.kind !== "accept") throw malformed(address, "its proof is invalid");
   return verdict.value;
 }

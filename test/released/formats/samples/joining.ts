@@ -1,9 +1,8 @@
 /** Samples of the messages with which a gateway is paired with a street or invited to it. */
 
 import type { StreetRefusal } from "../../../../agent/app/founding/wire.ts";
-import type { CpaceMessage } from "../../../../agent/core/membership/cpace.ts";
 import type { Invitation } from "../../../../agent/core/membership/invitationCode.ts";
-import type { Founder, Hello, NoteKind, Party } from "../../../../agent/core/membership/pairing.ts";
+import type { Founder, Hello, NoteKind } from "../../../../agent/core/membership/pairing.ts";
 import type { Pass } from "../../../../agent/core/membership/pass.ts";
 import type { JoinAnswer, JoinRequest } from "../../../../agent/core/wire/joinRequest.ts";
 import { DEED, ENROLMENT } from "./membership.ts";
@@ -44,14 +43,8 @@ export const INVITATION: Invitation = {
   routes: ["/ip4/198.51.100.3/tcp/4004", "/ip6/2001:db8::5/tcp/4006", "/dns4/relay.example/tcp/4007"],
 };
 
-export const NEIGHBOUR: Party = { name: "house-6", publicKey: keyFrom(0x07) };
 export const FOUNDER: Founder = { name: "house-7", publicKey: keyFrom(0x08), microgridId: "elm-street" };
-export const HELLO: Hello = {
-  sessionId: bytesFrom(0x09, 16),
-  share: bytesFrom(0x0a, 32),
-  data: bytesFrom(0x0b, 5),
-};
-export const HELLO_ANSWER: CpaceMessage = { share: bytesFrom(0x0c, 32), data: bytesFrom(0x0d, 6) };
+export const HELLO: Hello = { sessionId: bytesFrom(0x09, 16), share: bytesFrom(0x0a, 32) };
 
 export const NOTE_KINDS: { readonly [Kind in NoteKind]: Kind } = {
   "code known": "code known",

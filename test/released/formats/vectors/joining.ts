@@ -14,18 +14,14 @@ import {
 import { listenerSecretOf, pairSecretOf } from "../../../../agent/core/membership/meetingSecrets.ts";
 import {
   beginRun,
-  encodeAnswer,
   encodeHello,
   founderData,
   type Hello,
   keysOf,
-  partyData,
-  readAnswer,
+  openNote,
   readFounder,
   readHello,
   readNote,
-  readParty,
-  verifyNote,
   writeNote,
 } from "../../../../agent/core/membership/pairing.ts";
 import { cborPass, isPassOf, type Pass, passDecoder } from "../../../../agent/core/membership/pass.ts";
@@ -41,9 +37,7 @@ import {
 import {
   FOUNDER,
   HELLO,
-  HELLO_ANSWER,
   INVITATION,
-  NEIGHBOUR,
   NOTE_KINDS,
   PAIRING_REFUSAL,
   PASS,
@@ -106,13 +100,8 @@ export const JOINING_VECTORS = {
   ),
   ...vectorsOf(
     "pairing",
-    { hello: HELLO },
+    { "hello without names": HELLO },
     { encode: encodeHello, decode: (encoded) => accepted(readHello(encoded)), facts: pairingKeys },
-  ),
-  ...vectorsOf(
-    "pairing",
-    { answer: HELLO_ANSWER },
-    { encode: encodeAnswer, decode: (encoded) => accepted(readAnswer(encoded)) },
   ),
   ...vectorsOf(
     "pairing",
@@ -121,22 +110,18 @@ export const JOINING_VECTORS = {
   ),
   ...vectorsOf(
     "pairing",
-    { neighbour: NEIGHBOUR },
-    { encode: partyData, decode: (encoded) => accepted(readParty(encoded)) },
-  ),
-  ...vectorsOf(
-    "pairing",
     { refusal: PAIRING_REFUSAL },
     { encode: ({ refusal, seconds }) => encodeRefusal(refusal, seconds), decode: readRefusal },
   ),
   ...vectorsOf(
-    "pairing note",
+    "encrypted pairing note",
     mapSamples("", NOTE_KINDS, (kind) => ({ kind, ...NOTE })),
     {
-      encode: ({ kind, key, id, content }) => writeNote(kind, key, id, content),
+      encode: ({ kind, key, id, content }) =>
+        writeNote(kind, key, id, content, (count) => bytesFrom(0x11, count)),
       decode: (encoded, { kind, key }) => {
         const note = accepted(readNote(encoded, encoded.length));
-        return { kind, key, id: note.id, content: accepted(verifyNote(note, kind, key)) };
+        return { kind, key, id: note.id, content: accepted(openNote(note, kind, key)) };
       },
     },
   ),
@@ -154,10 +139,10 @@ function bytesVerifiedFor(pass: Pass): readonly string[] {
 }
 
 /** Returns the keys on which two gateways agree with one claim code and fixed random bytes. */
-function pairingKeys({ sessionId, data }: Hello): Samples<string> {
+function pairingKeys({ sessionId }: Hello): Samples<string> {
   const code = shortCodeOf(bytesFrom(0x11, 5));
-  const founder = { ...beginRun(code, sessionId, bytesFrom(0x12, 64)), data };
-  const neighbour = { ...beginRun(code, sessionId, bytesFrom(0x13, 64)), data: HELLO_ANSWER.data };
-  const keys = keysOf({ sessionId, scalar: founder.scalar, heard: neighbour.share, founder, neighbour });
+  const { scalar, share } = beginRun(code, sessionId, bytesFrom(0x12, 64));
+  const heard = beginRun(code, sessionId, bytesFrom(0x13, 64)).share;
+  const keys = keysOf({ sessionId, scalar, heard, founder: share, neighbour: heard });
   return { code, ...mapSamples("key for ", keys ?? {}, hex) };
 }

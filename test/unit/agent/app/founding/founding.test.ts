@@ -1,5 +1,6 @@
 /** Founding a street with setup codes. Data directories, keys and HTTP are real, and mDNS is a shared fake. */
 
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:http";
@@ -32,12 +33,7 @@ import { confirms } from "../../../../../agent/core/ledger/state/treasurerConfir
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { unpack } from "../../../../../agent/core/membership/enclosure.ts";
 import { enrolledMember } from "../../../../../agent/core/membership/enrolment.ts";
-import {
-  beginRun,
-  encodeHello,
-  founderData,
-  writeNote,
-} from "../../../../../agent/core/membership/pairing.ts";
+import { beginRun, encodeHello, writeNote } from "../../../../../agent/core/membership/pairing.ts";
 import { readGenesis } from "../../../../../agent/core/membership/readGenesis.ts";
 import { isConsentNeeded } from "../../../../../agent/core/membership/recordOffer.ts";
 import { shortCodeOf } from "../../../../../agent/core/membership/shortCode.ts";
@@ -61,12 +57,10 @@ const PASSPHRASE = "kettle orbit velvet sandal";
 const LINDENWEG = { microgridId: "lindenweg", mode: "islanded" } as const;
 
 const PUBLIC_KEY = publicKeyOf(new Uint8Array(32).fill(7));
-const STRANGER = { name: "haus9", publicKey: PUBLIC_KEY, microgridId: "lindenweg" };
 /** The first message of a peer that does not know the code. */
 const STRANGERS_HELLO = {
   sessionId: new Uint8Array(16).fill(99),
   share: beginRun(shortCodeOf(new Uint8Array(5)), new Uint8Array(16), new Uint8Array(64)).share,
-  data: founderData(STRANGER),
 };
 const HELLO = encodeHello(STRANGERS_HELLO);
 
@@ -362,7 +356,7 @@ test("only the founder can deliver a genesis, and only that of its street", () =
     await other.running.founding.createStreet({ ...LINDENWEG, microgridId: "other" }, PASSPHRASE);
     const foreign = Uint8Array.from(await genesisOf(other));
     const bring = (key: Uint8Array, genesis: Uint8Array) =>
-      refusalOf(neighbour, "genesis", writeNote("genesis", key, new Uint8Array(16), genesis));
+      refusalOf(neighbour, "genesis", writeNote("genesis", key, new Uint8Array(16), genesis, randomBytes));
     assert.is(await bring(new Uint8Array(32), foreign), "NOT_YOURS");
     await confirm(founder, neighbour);
     assert.is(await bring(new Uint8Array(32), foreign), "NOT_YOURS");
@@ -384,7 +378,7 @@ test("arbitrary requests are answered and change nothing", () =>
       await refusalOf(
         gateway,
         "code",
-        writeNote("code known", new Uint8Array(32), new Uint8Array(16), new Uint8Array()),
+        writeNote("code known", new Uint8Array(32), new Uint8Array(16), new Uint8Array(), randomBytes),
       ),
       "MALFORMED",
     );

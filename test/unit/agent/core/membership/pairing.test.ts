@@ -1,4 +1,5 @@
 /** What the founder and a neighbour prove to each other, and what a third party cannot prove. */
+import { randomBytes } from "node:crypto";
 import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -12,13 +13,10 @@ import {
   lockoutSeconds,
   NO_LOCKOUT,
   NOTE_KEY_BYTES,
-  partyData,
-  readAnswer,
+  openNote,
   readFounder,
   readHello,
   readNote,
-  readParty,
-  verifyNote,
   writeNote,
 } from "../../../../../agent/core/membership/pairing.ts";
 import { type ShortCode, shortCodeOf } from "../../../../../agent/core/membership/shortCode.ts";
@@ -32,7 +30,6 @@ const FOUNDER = {
   publicKey: publicKeyOf(new Uint8Array(32).fill(1)),
   microgridId: "lindenweg",
 };
-const NEIGHBOUR = { name: "haus2", publicKey: publicKeyOf(new Uint8Array(32).fill(2)) };
 const bytesOf = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
 const code = bytesOf(5).map(shortCodeOf);
 
@@ -44,14 +41,10 @@ function run(
 ) {
   const asks = beginRun(typed, id, one);
   const answers = beginRun(shown, id, other);
-  const founder = { share: asks.share, data: founderData(FOUNDER) };
-  const neighbour = { share: answers.share, data: partyData(NEIGHBOUR) };
-  const said = { sessionId: id, founder, neighbour };
+  const said = { sessionId: id, founder: asks.share, neighbour: answers.share };
   return {
-    said,
-    founders: keysOf({ ...said, scalar: asks.scalar, heard: neighbour.share }),
-    neighbours: keysOf({ ...said, scalar: answers.scalar, heard: founder.share }),
-    answers,
+    founders: keysOf({ ...said, scalar: asks.scalar, heard: answers.share }),
+    neighbours: keysOf({ ...said, scalar: answers.scalar, heard: asks.share }),
   };
 }
 
@@ -69,51 +62,47 @@ test("only a peer that knows the code derives the neighbour's keys", () => {
   fc.assert(isProven, { seed, numRuns: 10 });
 });
 
-test("a change in transit to the requester or the street is detected", () => {
-  const shown = shortCodeOf(new Uint8Array(5));
-  const { said, founders, answers } = run(shown, shown, [
-    new Uint8Array(16),
-    new Uint8Array(64),
-    new Uint8Array(64).fill(1),
-  ]);
-  const forged = { ...said.founder, data: founderData({ ...FOUNDER, microgridId: "elsewhere" }) };
-  const misled = keysOf({ ...said, founder: forged, scalar: answers.scalar, heard: said.founder.share });
-  assert.not.equal(misled, founders);
+test("a note hides its content, and a repeated response has other bytes", () => {
+  const content = founderData(FOUNDER);
+  const write = () =>
+    Buffer.from(writeNote("renewed", new Uint8Array(32), new Uint8Array(16), content, randomBytes));
+  assert.equal([Buffer.from(content).includes("lindenweg"), write().includes("lindenweg")], [true, false]);
+  assert.not.ok(write().equals(write()));
 });
 
 test("a note is accepted only with its own key, kind, id and content", () => {
   const isBound = fc.property(bytesOf(NOTE_KEY_BYTES), bytesOf(16), fc.uint8Array(), (key, id, content) => {
-    const read = readNote(writeNote("genesis", key, id, content), 1_000);
+    const read = readNote(writeNote("genesis", key, id, content, randomBytes), 1_000);
     if (read.kind !== "accept") return assert.unreachable();
     const { value: note } = read;
     const judged = (changed: object, kind: "genesis" | "renew" = "genesis", by = key) =>
-      verifyNote({ ...note, ...changed }, kind, by).kind;
+      openNote({ ...note, ...changed }, kind, by).kind;
     const other = (bytes: Uint8Array) => Uint8Array.from(bytes, (byte, at) => (at === 0 ? byte ^ 1 : byte));
-    assert.is(judged({}), "accept");
+    assert.equal(openNote(note, "genesis", key), { kind: "accept", value: content });
     assert.is(judged({}, "renew"), "reject");
     assert.is(judged({}, "genesis", other(key)), "reject");
     assert.is(judged({ id: other(id) }), "reject");
-    assert.is(judged({ content: Uint8Array.of(...content, 0) }), "reject");
-    assert.is(judged({ proof: other(note.proof) }), "reject");
+    assert.is(judged({ sealed: Uint8Array.of(...note.sealed, 0) }), "reject");
+    assert.is(judged({ sealed: other(note.sealed) }), "reject");
   });
   fc.assert(isBound, { seed });
 });
 
 test("arbitrary bytes from an unknown peer are refused without an exception", () => {
   const isRefused = fc.property(fc.uint8Array({ maxLength: 600 }), (sent) => {
-    for (const read of [readHello, readAnswer, readFounder, readParty]) assert.is(read(sent).kind, "reject");
+    for (const read of [readHello, readFounder]) assert.is(read(sent).kind, "reject");
     assert.is(readNote(sent, 100).kind, "reject");
   });
   fc.assert(isRefused, { seed });
 });
 
 test("a first message is read as it was written, and bounded", () => {
-  const hello = { sessionId: new Uint8Array(16), share: new Uint8Array(32), data: founderData(FOUNDER) };
+  const hello = { sessionId: new Uint8Array(16), share: new Uint8Array(32) };
   assert.equal(readHello(encodeHello(hello)), { kind: "accept", value: hello });
-  assert.equal(readFounder(hello.data), { kind: "accept", value: FOUNDER });
-  assert.is(readHello(encodeHello({ ...hello, data: new Uint8Array(257) })).kind, "reject");
+  assert.equal(readFounder(founderData(FOUNDER)), { kind: "accept", value: FOUNDER });
+  assert.is(readHello(encodeHello({ ...hello, share: new Uint8Array(33) })).kind, "reject");
   assert.is(readFounder(founderData({ ...FOUNDER, microgridId: "Linden Weg" })).kind, "reject");
-  assert.is(readParty(partyData({ ...NEIGHBOUR, name: "a\nb" })).kind, "reject");
+  assert.is(readFounder(founderData({ ...FOUNDER, name: "a\nb" })).kind, "reject");
 });
 
 test("the fifth wrong code locks pairing for a minute, and then the count starts again", () => {
