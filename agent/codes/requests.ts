@@ -44,6 +44,7 @@ export const REQUESTS = {
   OWNER_CERTIFICATE_INVALID: { exit: 65, what: "the web UI cannot serve HTTPS with these files", next: "give a valid certificate with its chain, and its private key without a passphrase, in the PEM format" },
   OWNER_INSTALLER_NOT_REMOVED: { what: "the installer's logins or update keys could not all be removed", next: "try again; if it fails again, read `journalctl -u 'edso-access-request@*'`" },
   OWNER_KEY_NAME_TAKEN: { what: "an API key already has this name", next: "choose another name, or remove that key first" },
+  OWNER_LOGINS_UNCHANGED: { what: "the installer's logins could not be blocked or unblocked", next: "try again; if it fails again, read `journalctl -u 'edso-access-request@*'`" },
   OWNER_TOO_MANY_KEYS: { exit: 65, what: "the limit of 20 API keys has been reached", next: "remove a key under My data on the dashboard, or replace one with `edso owner key NAME`" },
   OWNER_UNWRITABLE: { exit: 73, what: "the owner's settings cannot be saved", next: "check the free disk space and the permissions of `owner` in the data directory" },
   PAGE_BAD_REQUEST: { what: "the request does not have the fields that the web UI expects", next: FIX_REQUEST },

@@ -1,4 +1,4 @@
-/** Asks root who can control this computer, and ends that access. Nothing here can add any. */
+/** Asks root who can control this computer, and limits or ends that access. Nothing here can add a login or a key. */
 
 /** An account of the operating system that somebody can log in to. */
 export type Login = {
@@ -10,8 +10,14 @@ export type Login = {
   readonly hasConnect: boolean;
 };
 
+/** When the logins work: at all times, or only while the household has opened support, which is `open` or `closed`. */
+export type LoginTimes =
+  | { readonly kind: "always" | "closed" }
+  | { readonly kind: "open"; readonly untilMs: number };
+
 export type RemoteAccessView = {
   readonly logins: readonly Login[];
+  readonly loginTimes: LoginTimes;
   /** True only on a prepared card. Any other computer has an administrator, whom a browser must not lock out. */
   readonly canRemoveLogins: boolean;
   /** The names of the keys that can sign updates. */
@@ -19,7 +25,7 @@ export type RemoteAccessView = {
 };
 
 /** The whole request that root accepts. */
-export type RemoteAccessRequest = "list" | "remove-logins" | "remove-all";
+export type RemoteAccessRequest = "list" | LoginTimes["kind"] | "remove-logins" | "remove-all";
 
 /** `unavailable` means that edso was not installed as a package, so that it has no service for this. */
 export type RemoteAccessAnswer =

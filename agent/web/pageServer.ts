@@ -90,7 +90,7 @@ export class PageServer {
       secrets,
       sessions,
       installer: new SetupActions(modules, memory, secrets),
-      owner: new Owner(files, sessions, (address) => clientAudit(modules, address)),
+      owner: new Owner(files, sessions, modules.remoteAccess, (address) => clientAudit(modules, address)),
       certificate: () => turns.take(() => currentCertificate(files, modules.hostname)),
       keptPems: new Map<string, string>(),
       accessLog,

@@ -189,6 +189,8 @@ export const claimRequest = z.strictObject({
   code,
   password: passphrase,
   isOpen: z.boolean(),
+  /** A prepared card needs it for its first password. */
+  loginTimes: z.enum(["always", "closed"]).optional(),
   recoveryCode: passphrase.optional(),
 });
 export const passwordRequest = z.strictObject({

@@ -1,6 +1,5 @@
-/** Carries out a request of the web UI, which has no privileges. A request can only list or remove access. */
+/** Carries out a request of the web UI, which has no privileges. No request can add a login or a key. */
 
-import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { OWN_KEYS, REMOVED_KEYS, updateKeyFiles } from "../../agent/adapters/systemd/updateKeyFiles.ts";
@@ -10,8 +9,17 @@ import { isPreparedCard } from "../bootPartition/preparedCard.ts";
 import { writeWhole } from "../bootPartition/smallFiles.ts";
 import { retireCloudInit } from "./bootPartition.ts";
 import { listLogins, removeLogins } from "./logins.ts";
+import { applyLoginTimes, loginTimes, storeLoginTimes } from "./loginTimes.ts";
+import { controlUnit, setEnabled } from "./system.ts";
 
-export const REQUESTS: readonly RemoteAccessRequest[] = ["list", "remove-logins", "remove-all"];
+export const REQUESTS: readonly RemoteAccessRequest[] = [
+  "list",
+  "always",
+  "open",
+  "closed",
+  "remove-logins",
+  "remove-all",
+];
 
 /** deploy/deb/files/postinst looks for the words "removed by the household". */
 const REMOVED_NOTE =
@@ -30,12 +38,15 @@ export async function answerRequest(
   if (request !== "list" && canRemoveLogins) {
     // cloud-init could otherwise create the account's password and keys again.
     await retireCloudInit(root);
-    await removeLogins(root, nowMs);
+
+    if (request === "remove-logins" || request === "remove-all") await removeLogins(root, nowMs);
+    else await storeLoginTimes(root, request, nowMs).then(() => applyLoginTimes(root, nowMs));
   }
   if (request === "remove-all") await removeUpdateKeys(root);
 
   return {
     logins: await listLogins(root, nowMs),
+    loginTimes: loginTimes(root, nowMs),
     canRemoveLogins,
     updateKeys: updateKeyFiles(root).map((path) => basename(path, ".pub")),
   };
@@ -47,6 +58,6 @@ async function removeUpdateKeys(root: string): Promise<void> {
   await syncDirectory(join(root, OWN_KEYS));
 
   // The gateway would otherwise call the installer's server every day, and report that it trusts no key.
-  const where = root === "/" ? "--now" : `--root=${root}`;
-  execFileSync("systemctl", [where, "disable", UPDATE_TIMER], { stdio: "pipe" });
+  setEnabled(root, "disable", UPDATE_TIMER);
+  controlUnit(root, "stop", UPDATE_TIMER);
 }

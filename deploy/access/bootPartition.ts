@@ -5,13 +5,14 @@
  * @source docs/reference/access.md, "The installer's access"
  */
 
-import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { syncDirectory } from "../../agent/files/durableFile.ts";
 import { eraseFile } from "../bootPartition/eraseFile.ts";
 import { textIfAny, writeWhole } from "../bootPartition/smallFiles.ts";
 import { sshKeys } from "../bootPartition/values.ts";
+import { loginTimes, SUPPORT_TIMER, storeLoginTimes } from "./loginTimes.ts";
+import { controlUnit, setEnabled } from "./system.ts";
 
 const BOOT = "boot/firmware";
 /** @source canonical/cloud-init, tools/ds-identify and systemd/cloud-init.target (commit 04eacd06) */
@@ -38,7 +39,7 @@ export async function retireCloudInit(root: string): Promise<void> {
 }
 
 /** Lets the keys in `ssh-key.pub` log in as root, and writes the result beside that file. */
-export async function takeSshKey(root: string): Promise<void> {
+export async function takeSshKey(root: string, nowMs: number): Promise<void> {
   const path = join(root, BOOT, NEW_KEY);
   if (!existsSync(path)) return;
 
@@ -47,6 +48,12 @@ export async function takeSshKey(root: string): Promise<void> {
   if (typeof keys === "string") return report(`No key from ${NEW_KEY} was added, because ${keys}.`);
 
   await authorise(root, keys);
+
+  // A household that has lost its password and its recovery code cannot open support in the browser.
+  if (loginTimes(root, nowMs).kind !== "always") {
+    await storeLoginTimes(root, "open", nowMs);
+    controlUnit(root, "restart", SUPPORT_TIMER);
+  }
   await report(`The key from ${NEW_KEY} was added. Log in with it as root.`);
 
   // If the file stayed, the next start would undo the household's removal of this key.
@@ -76,6 +83,6 @@ async function authorise(root: string, keys: readonly string[]): Promise<void> {
   await writeWhole(path, `${[...new Set([...known, ...keys])].join("\n")}\n`, 0o600);
 
   // Imager turns SSH on only if the installer has chosen it.
-  const where = root === "/" ? ["--now", "--no-block"] : [`--root=${root}`];
-  execFileSync("systemctl", [...where, "enable", "ssh.service"], { stdio: "pipe" });
+  setEnabled(root, "enable", "ssh.service");
+  controlUnit(root, "start", "ssh.service");
 }

@@ -1,22 +1,26 @@
 /**
  * `access.js card` handles a prepared card's boot partition. `access.js request` reads one request of the web UI from
- * standard input, and prints the answer as JSON. Both run as root.
+ * standard input, and prints the answer as JSON. `access.js support` makes the logins follow the household's
+ * choice. All run as root.
  */
 import { runProgram, usageError } from "../deployError.ts";
 import { answerRequest, REQUESTS } from "./answerRequest.ts";
 import { retireCloudInit, takeSshKey } from "./bootPartition.ts";
+import { applyLoginTimes } from "./loginTimes.ts";
 
-const USAGE = "access.js card|request [ROOT]";
+const USAGE = "access.js card|request|support [ROOT]";
 const MAX_REQUEST_BYTES = 32;
 
 await runProgram(async () => {
-  const [command, root = "/", ...others] = process.argv.slice(2);
-  if (others.length > 0 || (command !== "card" && command !== "request"))
+  const [command = "", root = "/", ...others] = process.argv.slice(2);
+  if (others.length > 0 || !["card", "request", "support"].includes(command))
     throw usageError("unknown argument", USAGE);
+
+  if (command === "support") return applyLoginTimes(root, Date.now());
 
   if (command === "card") {
     await retireCloudInit(root);
-    return takeSshKey(root);
+    return takeSshKey(root, Date.now());
   }
 
   const line = await firstLine();

@@ -84,10 +84,16 @@ if (hasPrograms("the installer's access in the browser", "chromium"))
     withTemporaryDirectory(async (directory) => {
       const key = { fingerprint: `SHA256:${"W".repeat(43)}`, comment: "<b>laptop</b>" };
       const logins = [{ account: "installer", hasPassword: true, keys: [key], hasConnect: false }];
-      let access = { logins, canRemoveLogins: true, updateKeys: ["0123456789abcdef"] };
+      let access = {
+        logins,
+        loginTimes: { kind: "always", untilMs: 0 },
+        canRemoveLogins: true,
+        updateKeys: ["0123456789abcdef"],
+      };
       const remoteAccess: RemoteAccess = async (request) => {
         if (request === "remove-all") access = { ...access, logins: [], updateKeys: [] };
-        return { kind: "done", access };
+        else if (request !== "list") access = { ...access, loginTimes: { kind: request, untilMs: 0 } };
+        return { kind: "done", access } as never;
       };
       const household = householdIn(directory, { isInStreet: () => true });
       const browser = await Chromium.start();
@@ -99,8 +105,15 @@ if (hasPrograms("the installer's access in the browser", "chromium"))
         const phone = await browser.open(`${url}/#/start/${await ownerCommand(directory, "code")}`, PHONE);
         await appendFile(join(directory, "edso.yaml"), 'mqtt: { url: "mqtt://broker.example" }\n');
         await phone.does(["Password", PASSWORD], ["Confirm password", PASSWORD], "Set password");
+        await phone.sees("Choose when your installer may log in.");
+        assert.equal(await pageFlaws(phone), []);
+        await phone.does("Only while I have opened support", "Set password");
         await keptCode(phone);
         await phone.go(`${url}/#/data`);
+        for (const text of ["The logins work until", "Nobody can log in now."]) {
+          await phone.press("Open support for a day");
+          await phone.sees(text);
+        }
         for (const text of ["broker.example", "<b>laptop</b>", "0123456789abcdef"]) await phone.sees(text);
         await phone.press("Let the setup code read my meters for a day");
         await phone.sees("meter readings until");

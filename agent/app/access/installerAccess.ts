@@ -7,7 +7,7 @@
 import { CLAIM_CODE_FILE_NAME } from "../../config/stored/claimCodeFile.ts";
 import { type OwnerChoices, OwnerError } from "../../config/stored/ownerFiles.ts";
 import { DAY_MS } from "../../core/units.ts";
-import type { RemoteAccess } from "../../ports/remoteAccess.ts";
+import type { LoginTimes, RemoteAccess } from "../../ports/remoteAccess.ts";
 import type { OwnerAccess } from "./ownerAccess.ts";
 
 export type InstallerAccess = OwnerAccess & {
@@ -27,6 +27,22 @@ export function measurementsAllowedUntil({ setupReadsFromMs }: OwnerChoices, now
 export async function allowMeasurements({ files, audit }: OwnerAccess, fromMs: number | null): Promise<void> {
   await files.choose({ setupReadsFromMs: fromMs });
   await audit({ action: fromMs === null ? "measurements-withdrawn" : "measurements-allowed" });
+}
+
+/**
+ * Opens or closes support, or lets the logins work at all times. The update keys stay as they are.
+ *
+ * @throws OwnerError `OWNER_LOGINS_UNCHANGED`
+ */
+export async function setLoginTimes(
+  { remote, audit }: Pick<InstallerAccess, "remote" | "audit">,
+  kind: LoginTimes["kind"],
+): Promise<void> {
+  const answer = await remote(kind);
+  if (answer.kind !== "done" || answer.access.loginTimes.kind !== kind)
+    throw new OwnerError("OWNER_LOGINS_UNCHANGED");
+
+  await audit({ action: `logins-${kind}` });
 }
 
 /**

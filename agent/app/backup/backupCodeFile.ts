@@ -4,8 +4,9 @@
  */
 
 import { join } from "node:path";
+import { keepBackupRecord, readBackupRecord } from "../../config/stored/backupRecordFile.ts";
 import { readBackupCode } from "../../core/membership/backupCode.ts";
-import { replaceDurably } from "../../files/durableFile.ts";
+import { removeDurably, replaceDurably } from "../../files/durableFile.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
 
 export const BACKUP_CODE_FILE = "keys/backup.key";
@@ -19,4 +20,15 @@ export function storedBackupCode(dataDirectory: string): string | null {
 
 export function keepBackupCode(dataDirectory: string, code: string): Promise<void> {
   return replaceDurably(join(dataDirectory, BACKUP_CODE_FILE), `${code}\n`);
+}
+
+/** Ends the code. The next handover sheet or backup draws a new one. */
+export async function forgetBackupCode(dataDirectory: string): Promise<void> {
+  if (storedBackupCode(dataDirectory) === null) return;
+
+  // The household must learn that its new code does not open the newest backup.
+  const record = readBackupRecord(dataDirectory);
+  if (record !== null) await keepBackupRecord(dataDirectory, { ...record, hasEarlierCode: true });
+
+  await removeDurably(join(dataDirectory, BACKUP_CODE_FILE));
 }

@@ -20,7 +20,7 @@ import { stateOfGateway } from "./gatewayState.ts";
 const SITE_BACKUP_MS = 7 * 86_400_000;
 
 /** What a backup lacks. */
-export type BackupGap = keyof BackupRecord["state"] | "ledger" | "neighbours";
+export type BackupGap = keyof BackupRecord["state"] | "ledger" | "neighbours" | "code";
 
 export type RecoveryFacts = {
   /** The newest backup that this gateway knows of. */
@@ -55,7 +55,7 @@ export async function recoveryFacts(
 }
 
 async function gapsOf(
-  { state: saved, isFull, madeAtMs, hasNeighbours }: BackupRecord,
+  { state: saved, isFull, madeAtMs, hasNeighbours, hasEarlierCode }: BackupRecord,
   config: Config,
   agent: FactsAgent,
   nowMs: number,
@@ -71,6 +71,7 @@ async function gapsOf(
   }
   if (isSite && (!isFull || nowMs - (madeAtMs ?? 0) > SITE_BACKUP_MS)) gaps.push("ledger");
   if (!hasNeighbours && neighboursNoteFile(config.dataDirectory).read() !== null) gaps.push("neighbours");
+  if (hasEarlierCode) gaps.push("code");
   return gaps;
 }
 

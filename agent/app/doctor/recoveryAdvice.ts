@@ -12,6 +12,7 @@ const GAPS: Readonly<Record<BackupGap, string>> = {
   epoch: "the genesis has changed",
   accounts: "the accounts have changed and have no other copy",
   neighbours: "it does not record that other gateways have joined",
+  code: "the backup code has been replaced",
   ledger: "the site has no full backup from the last 7 days",
 };
 

@@ -15,6 +15,8 @@ const backupRecord = z.object({
   isFull: z.boolean(),
   /** True if the backup records that the street has other gateways. Absent in the records of earlier releases. */
   hasNeighbours: z.boolean().optional(),
+  /** True if the household's first password has replaced the backup code since. */
+  hasEarlierCode: z.boolean().optional(),
   state: z.object({ keys: digest, meters: digest, epoch: digest, accounts: digest }),
 });
 export type BackupRecord = Readonly<z.infer<typeof backupRecord>>;

@@ -86,6 +86,7 @@ export class OwnerError extends AgentError<
   | "OWNER_TOO_MANY_KEYS"
   | "OWNER_CERTIFICATE_INVALID"
   | "OWNER_INSTALLER_NOT_REMOVED"
+  | "OWNER_LOGINS_UNCHANGED"
 > {}
 
 /** Reads and writes the owner's files. Methods that write throw {@link OwnerError}. */

@@ -1,4 +1,7 @@
-/** The handover sheet: one printed page with everything that a household needs after the installer has left. */
+/**
+ * The handover sheet: one printed page with what a household needs after the installer has left. The backup code has
+ * a page of its own, because an installer may get to see the first one.
+ */
 
 import type { VNode } from "preact";
 import { renderSVG } from "uqr";
@@ -15,7 +18,7 @@ import { sheetAddresses } from "./sheetAddresses.ts";
 
 type Props = { readonly view: GatewayView };
 /** The codes that the view lacks, because a session alone must not see them. */
-type Codes = { readonly backupCode: string | null; readonly recoveryCode?: string };
+type Codes = { readonly backupCode: string | null; readonly recoveryCode?: string | undefined };
 
 /** Households load the sheet too, so it leaves out the wizard's other texts. */
 const t = translated({ en: enGateway, de: deGateway });
@@ -39,17 +42,42 @@ export async function askBackupCode(password?: string): Promise<string | null> {
   return answer.kind === "done" ? openCode(answer.value.sealedCode) : null;
 }
 
-export function HandoverSheet({ view, ...codes }: Props & Codes): VNode {
-  const roles: Readonly<Record<string, string>> = t.roles;
+export function HandoverSheet({ view, backupCode, recoveryCode }: Props & Codes): VNode {
   return (
-    <article class="sheet" aria-label={sheet.title}>
-      <p class="quiet">{`${sheet.title} · ${dayText(Date.now())}`}</p>
+    <>
+      <MainSheet view={view} recoveryCode={recoveryCode} />
+      {backupCode !== null && (
+        <article class="sheet" aria-label={sheet.backupCode}>
+          <Head title={sheet.backupCode} view={view} />
+          <div class="codes">
+            <Code title={sheet.backupCode} code={backupCode} text={sheet.backupCodeText} />
+          </div>
+          <p>{view.ownerCode === null ? sheet.backupCodeOwn : sheet.backupCodeFirst}</p>
+        </article>
+      )}
+    </>
+  );
+}
+
+function Head({ title, view }: Props & { readonly title: string }): VNode {
+  return (
+    <>
+      <p class="quiet">{`${title} · ${dayText(Date.now())}`}</p>
       <h2 class="home" dir="auto">
         {shownName(view.name, { [view.name]: view.displayName })}
       </h2>
       <p>{sheet.street(view.street, view.name)}</p>
+    </>
+  );
+}
+
+function MainSheet({ view, recoveryCode }: Props & Pick<Codes, "recoveryCode">): VNode {
+  const roles: Readonly<Record<string, string>> = t.roles;
+  return (
+    <article class="sheet" aria-label={sheet.title}>
+      <Head title={sheet.title} view={view} />
       <Addresses view={view} />
-      <AllCodes view={view} {...codes} />
+      <AccessCodes view={view} recoveryCode={recoveryCode} />
       <p class="quiet">{sheet.keep}</p>
       {view.fingerprint && <p class="quiet">{sheet.fingerprint(view.fingerprint.replaceAll(":", " "))}</p>}
       <HandedOver view={view} />
@@ -100,8 +128,8 @@ function Addresses({ view }: Props): VNode {
   );
 }
 
-function AllCodes({ view, backupCode, recoveryCode }: Props & Codes): VNode {
-  const { ownerCode, setupCode, backupCodeStart: start } = view;
+function AccessCodes({ view, recoveryCode }: Props & Pick<Codes, "recoveryCode">): VNode {
+  const { ownerCode, setupCode } = view;
   return (
     <div class="codes">
       {ownerCode === null ? (
@@ -114,13 +142,6 @@ function AllCodes({ view, backupCode, recoveryCode }: Props & Codes): VNode {
         <Code title={sheet.ownerCode} code={ownerCode} text={sheet.ownerCodeText} />
       )}
       <Code title={sheet.setupCode} code={setupCode} text={sheet.setupCodeText} />
-      {start !== null && (
-        <Code
-          title={sheet.backupCode}
-          code={backupCode ?? `${start}-…`}
-          text={backupCode ? sheet.backupCodeText : sheet.backupCodeStart}
-        />
-      )}
     </div>
   );
 }

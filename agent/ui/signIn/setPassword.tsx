@@ -1,7 +1,7 @@
 /** The screen that sets the password with the owner code or the recovery code. */
 
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { recoveryCodeOf, SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
 import { endSignIn, owner } from "../frame/session.ts";
 import { Secret } from "../gateway.ts";
@@ -9,14 +9,18 @@ import { Title } from "../home/components.tsx";
 import { t } from "../home/messages.ts";
 import { actAsOwner, faultOf, newRecoveryCode } from "../home/owner.ts";
 import type { Fault } from "../shared/action.ts";
-import { Checkbox, Field, useFields } from "../shared/fields.tsx";
+import { Checkbox, Field, RadioOption, useFields } from "../shared/fields.tsx";
 import { Form, FormFault, Submit } from "../shared/form.tsx";
+import { loadStyle } from "../shared/loadStyle.ts";
 import { translated } from "../shared/translated.ts";
 import { continueAt, newSheet } from "./recoveryCode.tsx";
 import { OtherLinks } from "./signIn.tsx";
 import { de, en } from "./texts.ts";
 
-const { first, recovery, password: passwordLabel } = translated({ en, de });
+const { first, recovery, logins, password: passwordLabel } = translated({ en, de });
+
+const LOGIN_TIMES = ["closed", "always"] as const;
+type LoginChoice = (typeof LOGIN_TIMES)[number];
 
 export const NEW_PASSWORD = { type: "password", autocomplete: "new-password" } as const;
 
@@ -24,13 +28,16 @@ export const NEW_PASSWORD = { type: "password", autocomplete: "new-password" } a
 export function SetPassword({ linkedCode }: { readonly linkedCode: string }): VNode {
   const fields = useFields({ code: linkedCode, password: "", again: "" });
   const [isOpen, setOpen] = useState(false);
-  const { isSite } = owner.value;
+  const [loginTimes, setLoginTimes] = useState<LoginChoice>();
+  const { isSite, asksLoginTimes } = owner.value;
   // After the first password, the same form replaces a forgotten one.
   const [texts] = useState(owner.value.hasPassword ? recovery : first);
   const claim = async () => {
     const { code, password, again } = fields.values;
     if (password !== again) return { text: t.door.differs };
-    const fault = await sendWithRecoveryCode("claim", { password, code }, { isOpen });
+    if (asksLoginTimes && loginTimes === undefined) return { text: logins.missing };
+
+    const fault = await sendWithRecoveryCode("claim", { password, code }, { isOpen, loginTimes });
     if (fault === null) continueAt(isSite ? "#/accounts" : texts === first ? "#/compare" : "#/now");
     return fault;
   };
@@ -53,10 +60,33 @@ export function SetPassword({ linkedCode }: { readonly linkedCode: string }): VN
       />
       <Field {...fields.bind("again")} {...NEW_PASSWORD} label={t.door.again} />
       <Checkbox label={t.door[isSite ? "isOpenOnSite" : "isOpen"]} isChecked={isOpen} onChange={setOpen} />
+      {asksLoginTimes && <LoginQuestion chosen={loginTimes} onChoose={setLoginTimes} />}
       <FormFault />
       <Submit>{t.door.choose}</Submit>
       <OtherLinks />
     </Form>
+  );
+}
+
+function LoginQuestion(props: {
+  readonly chosen: LoginChoice | undefined;
+  onChoose(choice: LoginChoice): void;
+}): VNode {
+  useEffect(() => void loadStyle("/setup.css"), []);
+  return (
+    <fieldset class="question">
+      <legend>{logins.question}</legend>
+      {LOGIN_TIMES.map((value) => (
+        <RadioOption
+          {...logins[value]}
+          name="loginTimes"
+          value={value}
+          isChosen={value === props.chosen}
+          onChoose={() => props.onChoose(value)}
+        />
+      ))}
+      <p class="quiet">{logins.later}</p>
+    </fieldset>
   );
 }
 

@@ -23,6 +23,20 @@ export const en = {
     codeHint:
       "The code is on the handover sheet from your installer, and works once. The command “edso owner code” creates a new one.",
   },
+  logins: {
+    question: "When may your installer log in to the gateway?",
+    closed: {
+      title: "Only while I have opened support",
+      text: "You open support for a day under My data. If you lose both your password and your recovery code, your installer needs the SD card.",
+    },
+    always: {
+      title: "At all times",
+      text: "Your installer can make repairs without asking you, and can read all your data, including your backup code.",
+    },
+    later:
+      "You can change this under My data. Your installer’s updates continue either way, until you end them there.",
+    missing: "Choose when your installer may log in.",
+  },
   recovery: {
     title: "Replace your password",
     lead: "Enter your recovery code and choose a new password. This signs out your other devices and replaces the setup code.",
@@ -54,6 +68,20 @@ export const de: typeof en = {
     code: "Besitzercode",
     codeHint:
       "Der Code steht auf dem Übergabeblatt Ihres Installateurs und ist einmal gültig. Der Befehl „edso owner code“ erstellt einen neuen.",
+  },
+  logins: {
+    question: "Wann darf sich Ihr Installateur am Gateway anmelden?",
+    closed: {
+      title: "Nur wenn ich die Wartung freigegeben habe",
+      text: "Unter „Meine Daten“ geben Sie die Wartung für einen Tag frei. Wenn Sie Passwort und Wiederherstellungscode verlieren, braucht Ihr Installateur die SD-Karte.",
+    },
+    always: {
+      title: "Jederzeit",
+      text: "Ihr Installateur kann ohne Rückfrage reparieren und alle Ihre Daten lesen, auch Ihren Sicherungscode.",
+    },
+    later:
+      "Sie können das unter „Meine Daten“ ändern. Die Updates Ihres Installateurs erhalten Sie in beiden Fällen, bis Sie sie dort beenden.",
+    missing: "Wählen Sie, wann sich Ihr Installateur anmelden darf.",
   },
   recovery: {
     title: "Passwort ersetzen",

@@ -183,8 +183,8 @@ export const de: Texts = {
     title: "Wer bewahrt welchen Code auf?",
     holders: [
       {
-        who: "Der Haushalt bewahrt sein Passwort und sein Übergabeblatt auf.",
-        what: "Auf dem Blatt ersetzt der Wiederherstellungscode ein vergessenes Passwort, der Sicherungscode öffnet Sicherungen, und der Einrichtungscode öffnet diesen Assistenten.",
+        who: "Der Haushalt bewahrt sein Passwort, sein Übergabeblatt und seinen Sicherungscode auf.",
+        what: "Auf dem Blatt ersetzt der Wiederherstellungscode ein vergessenes Passwort, und der Einrichtungscode öffnet diesen Assistenten. Der Sicherungscode öffnet Sicherungen und hat ein eigenes Blatt.",
       },
       {
         who: "Die Verwaltung bewahrt die Datei mit dem Admin-Schlüssel und deren Passphrase auf.",

@@ -54,7 +54,10 @@ export const deGateway: typeof enGateway = {
     backupCode: "Sicherungscode",
     backupCodeText:
       "Er öffnet die Sicherungen dieses Gateways. Bewahren Sie ihn getrennt von den Dateien auf.",
-    backupCodeStart: "Dies ist nur sein Anfang. Eine Sicherung lässt sich nur mit dem ganzen Code öffnen.",
+    backupCodeFirst:
+      "Er öffnet die Sicherungen aus der Einrichtung. Mit Ihrem Passwort erhalten Sie einen neuen Code.",
+    backupCodeOwn:
+      "Bewahren Sie dieses Blatt getrennt vom Übergabeblatt auf, und zeigen Sie es nicht Ihrem Installateur.",
     keyFiles: { admin: "Der Admin-Schlüssel.", spare: "Der Ersatzschlüssel." },
     keysApart: "Die Passphrasen der Schlüsseldateien gehören nicht auf dieses Blatt.",
     fault: "Bei einer Störung",

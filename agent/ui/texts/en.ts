@@ -172,8 +172,8 @@ export const en = {
     title: "Who keeps which code?",
     holders: [
       {
-        who: "The household keeps its password and its handover sheet.",
-        what: "On the sheet, the recovery code replaces a forgotten password, the backup code opens backups, and the setup code opens this wizard.",
+        who: "The household keeps its password, its handover sheet and its backup code.",
+        what: "On the sheet, the recovery code replaces a forgotten password, and the setup code opens this wizard. The backup code opens backups, and has a sheet of its own.",
       },
       {
         who: "The street’s administrator keeps the admin key file and its passphrase.",

@@ -51,7 +51,9 @@ export const enGateway = {
     backupOf: (date: string) => `The backup file of ${date}.`,
     backupCode: "Backup code",
     backupCodeText: "It opens this gateway’s backups. Keep it apart from the files.",
-    backupCodeStart: "This is only its beginning. You need the whole code to open a backup.",
+    backupCodeFirst:
+      "It opens the backups that were made during the setup. You get a new code with your password.",
+    backupCodeOwn: "Keep this sheet apart from the handover sheet, and do not show it to your installer.",
     keyFiles: { admin: "The street’s admin key.", spare: "The street’s spare key." },
     keysApart: "Each key file has its own passphrase, which does not belong on this sheet.",
     fault: "If something is wrong",

@@ -2,6 +2,8 @@
 
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
 import type { Audit } from "../../app/access/audit.ts";
+import { setLoginTimes } from "../../app/access/installerAccess.ts";
+import { forgetBackupCode } from "../../app/backup/backupCodeFile.ts";
 import { Turns } from "../../base/turns.ts";
 import {
   deviceKeyHash,
@@ -17,6 +19,7 @@ import {
 } from "../../config/stored/ownerFiles.ts";
 import { passphraseWeakness } from "../../config/stored/passphraseWeakness.ts";
 import { readRecoveryCode } from "../../core/membership/shortCode.ts";
+import type { RemoteAccess, RemoteAccessAnswer } from "../../ports/remoteAccess.ts";
 import type { Session, Sessions } from "../access/sessions.ts";
 import type { Client } from "../clients.ts";
 import { HouseholdError } from "../householdError.ts";
@@ -48,21 +51,31 @@ export type Claim = Readonly<{
   password: string;
   isOpen: boolean;
   recoveryCode: string | null;
+  loginTimes?: "always" | "closed" | undefined;
 }>;
 
 /** Checks owner codes, passwords, sessions and API keys, and counts failed attempts. */
 export class Owner {
   readonly #files: OwnerFiles;
   readonly #sessions: Sessions;
+  readonly #remote: RemoteAccess;
   readonly #auditOf: (address: string) => Audit;
   /** Serialises requests, so that concurrent guesses are all counted and no change overwrites another. */
   readonly #turns = new Turns();
   readonly #codeLockout = new Lockout(() => performance.now());
   #passwordLockout = passwordLockout();
+  /** Root is asked only once, because anybody can make the web UI ask. */
+  #remoteAnswer: Promise<RemoteAccessAnswer> | undefined;
 
-  constructor(files: OwnerFiles, sessions: Sessions, auditOf: (address: string) => Audit) {
+  constructor(
+    files: OwnerFiles,
+    sessions: Sessions,
+    remote: RemoteAccess,
+    auditOf: (address: string) => Audit,
+  ) {
     this.#files = files;
     this.#sessions = sessions;
+    this.#remote = remote;
     this.#auditOf = auditOf;
   }
 
@@ -109,12 +122,24 @@ export class Owner {
     return null;
   }
 
+  /** True until the first password, on a computer whose logins the household can limit. */
+  async asksLoginTimes(): Promise<boolean> {
+    if ((await this.#files.choices()).password !== null) return false;
+
+    // A failure of root's service must not make the choice for the household.
+    this.#remoteAnswer ??= this.#remote("list");
+    const answer = await this.#remoteAnswer;
+    return answer.kind === "done" ? answer.access.canRemoveLogins : answer.kind === "failed";
+  }
+
   /**
    * Sets the password if the one-time owner code or the recovery code is correct. Either is then used up.
    *
    * @throws HouseholdError `PAGE_PASSWORD_WEAK`, `PAGE_CODE_SPENT`, `PAGE_BAD_REQUEST`
+   * @throws OwnerError `OWNER_LOGINS_UNCHANGED`
    */
-  claim({ code, password, isOpen, recoveryCode }: Claim, { address, remote }: Client): Promise<OwnerVerdict> {
+  claim(claim: Claim, { address, remote }: Client): Promise<OwnerVerdict> {
+    const { code, password, isOpen, recoveryCode, loginTimes } = claim;
     return this.#turns.take(async () => {
       const before = await this.#files.choices();
       const ownerCode = await this.#files.code();
@@ -131,6 +156,13 @@ export class Owner {
           ? lockout.checkCode(code, ownerCode, remote)
           : lockout.recordAttempt(recoveryHashOf(code) === before.recoveryHash, remote);
       if (verdict.kind !== "open") return this.#failed(verdict, address);
+
+      // The logins go first, because whoever has root could read the new codes.
+      if (await this.asksLoginTimes()) {
+        if (loginTimes === undefined) throw new HouseholdError("PAGE_BAD_REQUEST");
+        await setLoginTimes({ remote: this.#remote, audit: this.#auditOf(address) }, loginTimes);
+      }
+
       const credential = await this.#setPassword(password, { isOpen, recoveryHash });
       await this.#auditOf(address)({ action: typed === null ? "password-set" : "password-recovered" });
       return { kind: "open", credential };
@@ -206,6 +238,9 @@ export class Owner {
     // The setup code and its sessions end first, so that no power cut leaves them valid beside the new password.
     await this.#files.renewSetupCode();
     await this.#sessions.end(({ role }) => role === "setup");
+
+    // Until the first password, a setup session could read the backup code.
+    if ((await this.#files.choices()).password === null) await forgetBackupCode(this.#files.dataDirectory);
 
     await this.#files.choosePassword({ ...others, password: { salt, hash }, setupReadsFromMs: null });
     await this.#sessions.end(({ role }) => role === "owner");

@@ -43,7 +43,7 @@ export function ownerRoutes(parts: PageParts): Hono {
       const code = await secrets.field(context, "code");
       const password = await secrets.field(context, "password");
       const recoveryCode = asked.recoveryCode ? await secrets.field(context, "recoveryCode") : null;
-      const claim = { code, password, recoveryCode, isOpen: asked.isOpen };
+      const claim = { code, password, recoveryCode, isOpen: asked.isOpen, loginTimes: asked.loginTimes };
       return letIn(context, await owner.claim(claim, clientOf(context)), "PAGE_CODE_WRONG");
     }),
   );
@@ -138,6 +138,7 @@ async function stateOf(context: Context, parts: PageParts, session?: Session | n
     isSite: keepsSiteAccounts(modules.dataDirectory),
     isInstaller: await isInstaller(context, parts),
     hasPassword: password !== null,
+    asksLoginTimes: await parts.owner.asksLoginTimes(),
     ...(isOwn && {
       hasRecoveryCode: recoveryHash !== null,
       hasMadeAdminKey: parts.memory.keyFiles.length > 0,

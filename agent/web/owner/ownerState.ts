@@ -11,6 +11,8 @@ export type OwnerState = {
   /** True if the browser has a setup session, which it gets by entering the setup code. */
   readonly isInstaller: boolean;
   readonly hasPassword: boolean;
+  /** True if the household must choose with its password when the installer's logins work. */
+  readonly asksLoginTimes?: boolean;
   /** Present only for the owner. */
   readonly hasRecoveryCode?: boolean;
   /** True if this gateway has kept accounts. Present only for the owner. */

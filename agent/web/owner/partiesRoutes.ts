@@ -6,6 +6,7 @@ import {
   allowMeasurements,
   type InstallerAccess,
   removeInstaller,
+  setLoginTimes,
 } from "../../app/access/installerAccess.ts";
 import { partiesView } from "../access/partiesView.ts";
 import { auditOf, isOwner } from "../access/visitors.ts";
@@ -15,6 +16,7 @@ import type { PageParts } from "../pageParts.ts";
 import { signInRequest } from "../requestSchemas.ts";
 
 const measurementsRequest = z.strictObject({ isAllowed: z.boolean() });
+const loginsRequest = z.strictObject({ loginTimes: z.enum(["always", "open", "closed"]) });
 const removeRequest = signInRequest.extend({ keepsUpdates: z.boolean() });
 
 export function partiesRoutes(parts: PageParts): Hono {
@@ -31,6 +33,14 @@ export function partiesRoutes(parts: PageParts): Hono {
     withValidBody(measurementsRequest, async (context, { isAllowed }) => {
       const fromMs = isAllowed ? modules.clock.nowMs() : null;
       await owner.change(() => allowMeasurements(accessOf(context, parts), fromMs));
+      return answer(context);
+    }),
+  );
+
+  app.post(
+    "/logins",
+    withValidBody(loginsRequest, async (context, { loginTimes }) => {
+      await owner.change(() => setLoginTimes(accessOf(context, parts), loginTimes));
       return answer(context);
     }),
   );

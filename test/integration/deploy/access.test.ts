@@ -11,6 +11,7 @@ import { buildSync } from "esbuild";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { socketRemoteAccess } from "../../../agent/adapters/systemd/socketRemoteAccess.ts";
+import { DAY_MS } from "../../../agent/core/units.ts";
 import type { RemoteAccess } from "../../../agent/ports/remoteAccess.ts";
 import { trustedKeys } from "../../../deploy/update/trustedKeys.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
@@ -23,6 +24,8 @@ const WHAT = "the installer's access";
 const REPOSITORY = join(import.meta.dirname, "../../..");
 const HASH = "$5$madeup$0000000000000000000000000000000000000000000";
 const TIMER = "etc/systemd/system/timers.target.wants/edso-update.timer";
+const SUPPORT_TIMER = "etc/systemd/system/timers.target.wants/edso-support.timer";
+const SSH_BLOCK = "etc/ssh/sshd_config.d/edso-support.conf";
 const [PROGRAM] = buildSync({
   entryPoints: [join(REPOSITORY, "deploy/access/main.ts")],
   bundle: true,
@@ -88,6 +91,10 @@ installer:x:1000:1000::/home/installer:/bin/bash\n`,
       "usr/lib/edso/update-keys/0123.pub": newUpdateKey(),
       "etc/edso/update-keys/own.pub": newUpdateKey(),
       "usr/lib/systemd/system/edso-update.timer": "[Install]\nWantedBy=timers.target\n",
+      "usr/lib/systemd/system/edso-support.timer": fs.readFileSync(
+        join(REPOSITORY, "systemd/edso-support.timer"),
+        "utf8",
+      ),
       "usr/lib/systemd/system/ssh.service": "[Install]\nWantedBy=multi-user.target\n",
     };
     for (const [path, text] of Object.entries(files)) write(path, text);
@@ -121,10 +128,64 @@ installer:x:1000:1000::/home/installer:/bin/bash\n`,
   });
 }
 
-const done = (logins: readonly object[], updateKeys: readonly string[], canRemoveLogins = true) => ({
+const done = (logins: readonly object[], updateKeys: readonly string[], kind = "always") => ({
   kind: "done",
-  access: { logins, canRemoveLogins, updateKeys },
+  access: { logins, loginTimes: { kind }, canRemoveLogins: true, updateKeys },
 });
+
+/** Returns the day on which the installer's account expires, whether sshd refuses everybody, and whether the timer is on. */
+function blocksIn({ root, read }: System) {
+  const has = (path: string) => fs.lstatSync(join(root, path), { throwIfNoEntry: false }) !== undefined;
+  return {
+    expiry: /^installer:.*:(\d*):$/m.exec(read("etc/shadow"))![1],
+    deniesSsh: has(SSH_BLOCK) && /^DenyUsers \*$/m.test(read(SSH_BLOCK)),
+    hasTimer: has(SUPPORT_TIMER),
+  };
+}
+const CLOSED = { expiry: "2", deniesSsh: true, hasTimer: false };
+const OPEN = { expiry: "", deniesSsh: false, hasTimer: true };
+
+test("the logins work only while support is open, which ends after a day, and the updates stay", () =>
+  withCard(async (system) => {
+    const { root, ask, read, write } = system;
+    const tick = () => execFileSync("setpriv", commandOf("edso-support.service", root));
+    const shadow = read("etc/shadow");
+    const before = await ask("list");
+    if (before.kind !== "done") return assert.unreachable();
+    const { logins, updateKeys } = before.access;
+
+    assert.equal([await ask("closed"), blocksIn(system)], [done(logins, updateKeys, "closed"), CLOSED]);
+
+    await ask("open");
+    tick();
+    assert.equal([blocksIn(system), read("etc/shadow")], [OPEN, shadow]);
+    await ask("closed");
+    assert.equal(blocksIn(system), CLOSED);
+
+    // A day has passed, the clock has stepped back by two days, or the file is damaged.
+    for (const opened of [Date.now() - DAY_MS, Date.now() + 2 * DAY_MS, "damaged"]) {
+      await ask("open");
+      write("etc/edso/support-opened", `${opened}\n`);
+      tick();
+      assert.equal([blocksIn(system), read("etc/edso/support-opened")], [CLOSED, "0\n"]);
+    }
+
+    assert.equal([await ask("always"), blocksIn(system)], [before, { ...OPEN, hasTimer: false }]);
+  }));
+
+test("a removed account stays removed when support opens, as it does for a key on the card", () =>
+  withCard(async (system) => {
+    const { root, ask, write, start } = system;
+    await ask("closed");
+    await ask("remove-logins");
+    start();
+    assert.equal(blocksIn(system), { ...CLOSED, expiry: "1" });
+
+    write("boot/firmware/ssh-key.pub", newSshKey(root, "successor").line);
+    start();
+    execFileSync("setpriv", commandOf("edso-support.service", root));
+    assert.equal(blocksIn(system), { ...OPEN, expiry: "1" });
+  }));
 
 test("the household sees and removes all access, and only the card gives it to a new installer", () =>
   withCard(async ({ root, key, ask, write, read, start }) => {
@@ -199,6 +260,7 @@ test("an account's link leads root to no other file, and other computers keep th
     fs.rmSync(join(root, "var/lib/edso-card"), { recursive: true });
     const before = read("etc/shadow");
     assert.equal(await ask("add-key" as never), { kind: "failed" });
+    await ask("closed");
 
     const answer = await ask("remove-all");
     if (answer.kind !== "done") return assert.unreachable();

@@ -43,7 +43,7 @@ async function gatewayIn(directory: string): Promise<string> {
   return directory;
 }
 
-test("a backup and its code need the password once there is one", () =>
+test("a backup and its code need the password once there is one, which replaces the installer's code", () =>
   withTemporaryDirectory(async (directory) =>
     withGatewayPage(await gatewayIn(directory), {}, async ({ url }) => {
       const { browser, get, post, backUp, fetchRoute, sendPiece } = await installerAt(url);
@@ -64,10 +64,12 @@ test("a backup and its code need the password once there is one", () =>
       await browser.send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
       for (const secrets of [{}, { password: "another password" }])
         assert.is((await post("backup", secrets, { phoneKey, isNewCode: true })).code, "PAGE_PASSWORD_WRONG");
-      assert.equal([await onSheet(), (await backUp({ password: PASSWORD })).code], [null, first.code]);
-      assert.is((await get()).codeStart, first.code?.slice(0, 4));
+      assert.equal([await onSheet(), (await get()).gaps], [null, ["code"]]);
+      const own = await backUp({ password: PASSWORD });
+      assert.ok(own.code !== null && own.code !== first.code);
+      assert.equal([(await get()).codeStart, (await get()).gaps], [own.code?.slice(0, 4), []]);
       const renewed = await backUp({ password: PASSWORD }, true);
-      assert.ok(renewed.code !== null && renewed.code !== first.code);
+      assert.ok(renewed.code !== null && renewed.code !== own.code);
       assert.is((await (await fetchRoute("backup/00")).json()).code, "PAGE_JOB_GONE");
       assert.is((await listAudit(directory)).filter(({ action }) => action === "backup-made").length, 3);
     }),

@@ -181,13 +181,14 @@ test("signing out ends the browser's setup session too", () =>
 test("the owner sees the servers, and removes the installer only with the password", () =>
   withTemporaryDirectory(async (directory) => {
     const requests: string[] = [];
-    let isFailing = true;
+    let isFailing = false;
     const remoteAccess: RemoteAccess = async (request) => {
       if (request !== "list") requests.push(request);
       return { kind: isFailing ? "failed" : "unavailable" };
     };
     await withGateway(directory, { remoteAccess }, async (url) => {
       const owner = await ownerAt(url, directory);
+      isFailing = true;
       const feedsWith = async (settings: string) => {
         await writeFile(join(directory, "edso.yaml"), `dataDirectory: .\n${settings}`);
         return (await owner.ask(url, "owner/parties")).body.feeds;
@@ -214,6 +215,43 @@ test("the owner sees the servers, and removes the installer only with the passwo
       // The installer has printed this code for a household that then remembered its password.
       const claim = { code: ownerCode, password: `new ${PASSWORD}` };
       assert.is(await new Browser().send(url, "owner/claim", claim, { isOpen: false }), "PAGE_CODE_SPENT");
+    });
+  }));
+
+test("the first password of a prepared card needs a choice about the logins, and waits until root has applied it", () =>
+  withTemporaryDirectory(async (directory) => {
+    const requests: string[] = [];
+    let isFailing = true;
+    const remoteAccess: RemoteAccess = async (request) => {
+      if (request !== "list") requests.push(request);
+      const access = {
+        logins: [],
+        updateKeys: [],
+        canRemoveLogins: true,
+        loginTimes: { kind: requests.at(-1) },
+      };
+      return isFailing ? { kind: "failed" } : ({ kind: "done", access } as never);
+    };
+    await withGateway(directory, { remoteAccess }, async (url) => {
+      const owner = new Browser();
+      const code = await ownerCommand(directory, "code");
+      const claim = (choice: object, typed = code) =>
+        owner.send(url, "owner/claim", { code: typed, password: PASSWORD }, { isOpen: false, ...choice });
+      assert.is(await claim({}), "PAGE_BAD_REQUEST");
+      assert.equal([await claim({ loginTimes: "always" }, OWN_CODE), requests], ["PAGE_CODE_WRONG", []]);
+      assert.is(await claim({ loginTimes: "closed" }), "OWNER_LOGINS_UNCHANGED");
+
+      isFailing = false;
+      assert.is(await claim({ loginTimes: "closed" }), null);
+      await owner.ask(url, "owner/parties/logins", { loginTimes: "open" });
+      assert.match(
+        await readFile(join(directory, "owner/audit.log"), "utf8"),
+        /logins-closed.*password-set.*logins-open/s,
+      );
+
+      // A later owner code leaves the choice alone.
+      assert.is(await claim({ loginTimes: "always" }, await ownerCommand(directory, "code")), null);
+      assert.equal(requests, ["closed", "closed", "open"]);
     });
   }));
 

@@ -74,7 +74,7 @@ export function recoveryTour(browser: Chromium, locale: TourLocale, onScreen: On
     let backup = "";
     await visit([], async (first) => {
       kept = await endSetup(first);
-      await resetPassword(first, kept);
+      kept = { ...kept, code: await resetPassword(first, kept) };
       backup = await backUpLater(first, kept);
     });
     await street.end(HOME, "SIGKILL");
@@ -132,13 +132,14 @@ async function endSetup({ tab, t, w, street, take }: Visit): Promise<Kept> {
   await tab.press(w.settled.tasks.sheet.name);
   for (const text of [code, w.sheet.keyFiles.admin, w.sheet.keyFiles.spare]) await tab.sees(text);
   await take("handover");
-  await printsOnePage(tab);
+  await printsTwoPages(tab);
   return { adminKey, spareKey, sparePassphrase, code };
 }
 
-async function printsOnePage({ page }: Tab): Promise<void> {
+/** The handover sheet fills at most one page, and the backup code has its own. */
+async function printsTwoPages({ page }: Tab): Promise<void> {
   for (const format of ["A4", "Letter"])
-    assert.is((await page.pdf({ format })).toString("latin1").match(/\/Type \/Page\b/g)?.length, 1, format);
+    assert.is((await page.pdf({ format })).toString("latin1").match(/\/Type \/Page\b/g)?.length, 2, format);
 }
 
 /** Sets the password with an owner code or a recovery code, and returns the codes on the new sheet. */
@@ -149,19 +150,22 @@ async function setPassword({ tab, w, door, take, go }: Visit, code: string): Pro
   await tab.press(door.choose);
   await tab.sees(w.sheet.fingerprint("").trim());
   await take("sheet");
-  await printsOnePage(tab);
+  await printsTwoPages(tab);
   return tab.page.locator(".sheet .code").allInnerTexts();
 }
 
-async function resetPassword(visit: Visit, kept: Kept): Promise<void> {
+/** Returns the household's backup code. */
+async function resetPassword(visit: Visit, kept: Kept): Promise<string> {
   const { tab, w, street, go } = visit;
   const first = await setPassword(visit, await new OwnerFiles(street.path(HOME), randomBytes).newCode());
   const [recoveryCode, setupCode, backupCode] = await setPassword(visit, first[0]!);
   assert.ok(recoveryCode !== first[0] && setupCode !== first[1]);
   assert.is(setupCode, (await readFile(street.path(HOME, "claim-code"), "utf8")).trim());
-  assert.is(backupCode, kept.code);
+  assert.ok(backupCode === first[2] && backupCode !== kept.code);
   await go("#/gateway");
-  for (const text of [w.sheet.incomplete, w.sheet.backupCodeStart]) await tab.sees(text);
+  await tab.sees(w.sheet.incomplete);
+  assert.is(await tab.page.locator(".sheet").count(), 1);
+  return backupCode!;
 }
 
 /** The household has a password and the street has accounts, so this backup needs the one and contains the other. */

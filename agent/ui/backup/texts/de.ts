@@ -56,7 +56,8 @@ export const de: typeof en = {
     title: "Sicherung wiederherstellen",
     file: "Sicherungsdatei",
     code: "Sicherungscode oder Passphrase",
-    codeHint: "Der Sicherungscode hat 20 Zeichen und steht auf dem Übergabeblatt.",
+    codeHint:
+      "Der Sicherungscode hat 20 Zeichen und steht auf dem Blatt, das Sie mit dem Übergabeblatt erhalten haben.",
     missing: "Wählen Sie die Sicherungsdatei aus und geben Sie ihren Code ein.",
     open: "Sicherung öffnen",
     uploading: "Die Sicherung wird hochgeladen",

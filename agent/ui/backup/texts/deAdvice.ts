@@ -13,6 +13,7 @@ export const deAdvice: typeof enAdvice = {
     epoch: "Die Gemeinschaft wurde seitdem wiederhergestellt.",
     accounts: "Die Konten haben sich geändert, und kein anderes Gateway hat eine Kopie.",
     neighbours: "In ihr ist nicht vermerkt, dass andere Gateways beigetreten sind.",
+    code: "Sie lässt sich nicht mit dem Sicherungscode öffnen, den Sie mit Ihrem Passwort erhalten haben.",
     ledger: "Dieses Gebäude hat keine vollständige Sicherung aus den letzten 7 Tagen.",
   },
   backUp: "Sicherung erstellen",

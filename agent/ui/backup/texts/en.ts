@@ -53,7 +53,7 @@ export const en = {
     title: "Restore a backup",
     file: "Backup file",
     code: "Backup code or passphrase",
-    codeHint: "The backup code has 20 characters, and is on the handover sheet.",
+    codeHint: "The backup code has 20 characters, and is on the sheet that came with the handover sheet.",
     missing: "Select the backup file and enter its code.",
     open: "Open the backup",
     uploading: "Uploading the backup",

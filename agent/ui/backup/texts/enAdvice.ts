@@ -11,6 +11,7 @@ export const enAdvice = {
     epoch: "The street has been recovered since.",
     accounts: "The accounts have changed, and no other gateway has a copy.",
     neighbours: "It does not record that other gateways have joined.",
+    code: "It does not open with the backup code that came with your password.",
     ledger: "This building has no full backup from the last 7 days.",
   },
   backUp: "Make a backup",

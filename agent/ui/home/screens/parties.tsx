@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { Login, RemoteAccessView } from "../../../ports/remoteAccess.ts";
+import type { Login, LoginTimes, RemoteAccessView } from "../../../ports/remoteAccess.ts";
 import type { PartiesView } from "../../../web/access/partiesView.ts";
 import { refreshOwner } from "../../frame/session.ts";
 import { type Answer, act, askHousehold, Secret } from "../../gateway.ts";
@@ -74,6 +74,12 @@ function Installer({ remote, measurementsUntilMs: untilMs, send }: Props): VNode
           isOn={untilMs !== null}
           onToggle={() => action.run(() => send("measurements", { isAllowed: untilMs === null }))}
         />
+        {access?.canRemoveLogins && (
+          <LoginSwitches
+            times={access.loginTimes}
+            onChoose={(loginTimes) => action.run(() => send("logins", { loginTimes }))}
+          />
+        )}
         {access?.logins.map((login) => (
           <LoginRow {...login} />
         ))}
@@ -94,6 +100,31 @@ function Installer({ remote, measurementsUntilMs: untilMs, send }: Props): VNode
         <Button onClick={() => setStep("warned")}>{texts.remove}</Button>
       )}
     </Section>
+  );
+}
+
+function LoginSwitches(props: {
+  readonly times: LoginTimes;
+  onChoose(kind: LoginTimes["kind"]): void;
+}): VNode {
+  const { times, onChoose } = props;
+  const texts = laterTexts.access.installer;
+  const switchOf = (kind: "always" | "open") => ({
+    id: `logins-${kind}`,
+    isOn: times.kind === kind,
+    onToggle: () => onChoose(times.kind === kind ? "closed" : kind),
+  });
+  return (
+    <>
+      <SwitchRow {...switchOf("always")} {...texts.always} />
+      {times.kind !== "always" && (
+        <SwitchRow
+          {...switchOf("open")}
+          name={texts.support}
+          text={times.kind === "open" ? texts.supportUntil(timeText(times.untilMs)) : texts.supportClosed}
+        />
+      )}
+    </>
   );
 }
 

@@ -38,6 +38,7 @@ export const de: Texts = {
   refusals: {
     PAGE_PASSWORD_WEAK: "Dieses Passwort ist zu leicht zu erraten. Verwenden Sie mindestens 12 Zeichen, zum Beispiel drei Wörter.",
     PAGE_CODE_SPENT: "Dieses Gateway hat keinen gültigen Code dieser Art. Ihr Installateur kann mit „edso owner code“ einen Besitzercode erstellen.",
+    OWNER_LOGINS_UNCHANGED: "Ihre Wahl zur Anmeldung des Installateurs ließ sich nicht übernehmen. Starten Sie das Gateway neu und versuchen Sie es erneut.",
     OWNER_TOO_MANY_KEYS: "Sie haben bereits 20 API-Schlüssel. Entfernen Sie zuerst einen davon.",
     API_NO_SUCH_REFERENCE: "Diese Buchung ist in Ihrem Kontoauszug nicht enthalten.",
   },
@@ -188,7 +189,7 @@ export const de: Texts = {
     newCode: {
       title: "Ihr Code für den Notfall",
       lead: (host) => `Ihr Passwort ist gespeichert. Wenn Sie es vergessen, öffnen Sie ${host}, wählen Sie „Passwort vergessen?“ und geben Sie diesen Wiederherstellungscode ein.`,
-      keep: "Drucken Sie Ihr neues Übergabeblatt oder notieren Sie seine Codes. Es wird nicht erneut angezeigt. Behalten Sie Ihr früheres Blatt, falls es einen anderen Sicherungscode hat.",
+      keep: "Drucken Sie beide Blätter einseitig oder notieren Sie ihre Codes. Sie werden nicht erneut angezeigt. Behalten Sie einen früheren Sicherungscode, solange Sie seine Sicherungen aufbewahren.",
       noSheet: "Der Rest Ihres neuen Übergabeblatts konnte nicht geladen werden. Bewahren Sie diesen Code mit dem früheren Blatt auf, und erstellen Sie später unter „Einstellungen“ und „Zugang“ ein neues.",
       print: "Drucken",
       done: "Ich habe den Code aufbewahrt",

@@ -34,6 +34,7 @@ export const en = {
   refusals: {
     PAGE_PASSWORD_WEAK: "This password is too easy to guess. Use at least 12 characters, for example three words.",
     PAGE_CODE_SPENT: "This gateway has no valid code of this kind. Your installer can create an owner code with “edso owner code”.",
+    OWNER_LOGINS_UNCHANGED: "Your choice about the installer’s login could not be applied. Restart the gateway, and try again.",
     OWNER_TOO_MANY_KEYS: "You already have 20 API keys. Remove one first.",
     API_NO_SUCH_REFERENCE: "This entry is not in your statement.",
   } as ByName,
@@ -184,7 +185,7 @@ export const en = {
     newCode: {
       title: "Your recovery code",
       lead: (host: string) => `Your password is saved. If you forget it, open ${host}, select “Forgot password?” and enter this code.`,
-      keep: "Print your new handover sheet, or write down its codes. It is not shown again. Discard your earlier sheet unless it has another backup code.",
+      keep: "Print both sheets single-sided, or write down their codes. They are not shown again. Keep an earlier backup code as long as you keep its backups.",
       noSheet: "The rest of your new handover sheet could not be loaded. Keep this code with your earlier sheet, and create a new sheet later under Settings and Access.",
       print: "Print",
       done: "I have kept the code",

@@ -1,0 +1,33 @@
+/** Changes the files and units of a system. `root` is the folder that stands for `/`. */
+
+import { execFileSync } from "node:child_process";
+import { lstatSync, rmSync } from "node:fs";
+import { dirname } from "node:path";
+import { syncDirectory } from "../../agent/files/durableFile.ts";
+
+/** Decides whether a unit starts at boot. */
+export function setEnabled(root: string, verb: "enable" | "disable", unit: string): void {
+  execFileSync("systemctl", [...(root === "/" ? [] : [`--root=${root}`]), verb, unit], { stdio: "pipe" });
+}
+
+/** Starts, stops or reloads a unit, without waiting for it. Only the system at `/` runs units. */
+export function controlUnit(root: string, verb: string, unit: string): void {
+  if (root === "/") execFileSync("systemctl", ["--no-block", verb, unit], { stdio: "pipe" });
+}
+
+/** `existsSync` would check with root's rights, which do not reach into a home directory without capabilities. */
+export function exists(path: string): boolean {
+  try {
+    return Boolean(lstatSync(path));
+  } catch {
+    return false;
+  }
+}
+
+/** Removes a file or a folder durably, if it exists. */
+export async function removePath(path: string): Promise<void> {
+  if (!exists(path)) return;
+
+  rmSync(path, { recursive: true });
+  await syncDirectory(dirname(path));
+}
