@@ -28,6 +28,7 @@ import { placesOf } from "../shared/options/gatewayOption.ts";
 import { deviceOption, ownerAccessOf } from "../shared/options/ownerFilesOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { figureTable } from "../shared/terminal/text.ts";
+import { dataDirectoryOf } from "./pageWelcome.ts";
 
 type KeyFlags = GatewayFlags & {
   readonly change?: boolean;
@@ -118,7 +119,8 @@ function certificateCommand(dependencies: BaseDependencies): Command {
     .action(async (paths: readonly string[], flags: CertificateFlags) => {
       if (flags.remove && paths.length > 0)
         throw usageError("--remove takes no files", "leave out one of them");
-      const access = ownerAccessOf(flags, dependencies, "owner");
+      // The installer needs the fingerprint before the wizard has written a configuration.
+      const access = ownerAccessOf(flags, dependencies, "owner", dataDirectoryOf(flags, dependencies));
       const texts = await Promise.all(
         paths.map(async (path) => decodeText(await readInputFile(path, MAX_PEM_BYTES))),
       );

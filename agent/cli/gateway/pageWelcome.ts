@@ -1,6 +1,13 @@
 /** Tells a person where the web UI is and which code opens it. */
+
+import { existsSync } from "node:fs";
 import { hostname, type NetworkInterfaceInfo, networkInterfaces } from "node:os";
+import { resolve } from "node:path";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { localName } from "../../config/stored/ownNames.ts";
+import { isAgentError } from "../../core/errors.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
 
 /**
  * The data directory and the port of the systemd service.
@@ -44,8 +51,22 @@ export function welcomeText(urls: readonly string[], code: string): string {
     "Open the setup wizard on a phone or computer in the same network:",
     ...urls.map((url) => `  ${url}`),
     `Setup code: ${code}`,
+    "Your browser will warn of the gateway's certificate. `edso owner certificate` prints its fingerprint.",
     "",
   ].join("\n");
+}
+
+/** Returns the configured data directory or, while there is no configuration, the one that the wizard uses. */
+export function dataDirectoryOf(flags: GatewayFlags, dependencies: BaseDependencies): string {
+  try {
+    return placesOf(flags, dependencies).dataDirectory;
+  } catch (error) {
+    const isNamed = flags.config !== undefined || (flags.data === undefined && dependencies.env.EDSO_CONFIG);
+    const directory = resolve(flags.data ?? SERVICE_PAGE.dataDirectory);
+    const isMissing = isAgentError(error) && error.code === "CONFIG_MISSING";
+    if (isMissing && !isNamed && existsSync(directory)) return directory;
+    throw error;
+  }
 }
 
 function thisComputer(): Computer {

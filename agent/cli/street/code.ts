@@ -1,16 +1,12 @@
 /** `edso street code`: prints the setup code, also on a gateway that has no configuration yet. */
 import { randomBytes } from "node:crypto";
-import { existsSync } from "node:fs";
-import { resolve } from "node:path";
 import { Command, Option } from "commander";
 import { AppError } from "../../app/failures/appError.ts";
 import { ownClaimCode } from "../../config/stored/claimCodeFile.ts";
-import { isAgentError } from "../../core/errors.ts";
 import { SHORT_CODE_BYTES, showShortCode } from "../../core/membership/shortCode.ts";
 import type { FoundingState } from "../../ports/founding.ts";
-import { pageUrls, SERVICE_PAGE, welcomeText } from "../gateway/pageWelcome.ts";
+import { dataDirectoryOf, pageUrls, SERVICE_PAGE, welcomeText } from "../gateway/pageWelcome.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { placesOf } from "../shared/options/gatewayOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { type StreetFlags, withStreetCommandOptions } from "./withFounding.ts";
 
@@ -39,19 +35,6 @@ async function printCode(flags: CodeFlags, dependencies: BaseDependencies): Prom
     print(flags, dependencies, { schema: "edso.street-code/1", ...own }, () => codeText(own, known));
   } else if (own.kind !== "member")
     terminal.out(welcomeText(urls, terminal.isTerminal ? own.code : "run `sudo edso street code`"));
-}
-
-/** Returns the configured data directory or, while there is no configuration, the one that the wizard uses. */
-function dataDirectoryOf(flags: CodeFlags, dependencies: BaseDependencies): string {
-  try {
-    return placesOf(flags, dependencies).dataDirectory;
-  } catch (error) {
-    const isNamed = flags.config !== undefined || (flags.data === undefined && dependencies.env.EDSO_CONFIG);
-    const directory = resolve(flags.data ?? SERVICE_PAGE.dataDirectory);
-    const isMissing = isAgentError(error) && error.code === "CONFIG_MISSING";
-    if (isMissing && !isNamed && existsSync(directory)) return directory;
-    throw error;
-  }
 }
 
 async function ownCode(directory: string, dependencies: BaseDependencies): Promise<OwnCode> {

@@ -21,8 +21,8 @@ export function ownerAccessOf(
   flags: GatewayFlags,
   dependencies: BaseDependencies,
   command: string,
+  dataDirectory = placesOf(flags, dependencies).dataDirectory,
 ): OwnerAccess {
-  const { dataDirectory } = placesOf(flags, dependencies);
   assertOwnDirectory(dataDirectory, command);
   return {
     files: new OwnerFiles(dataDirectory, randomBytes),

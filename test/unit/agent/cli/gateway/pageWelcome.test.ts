@@ -53,6 +53,11 @@ test("edso street code works without a configuration, and leaves the file to the
     assert.not.match(logged.out, code);
   }));
 
+test("edso owner certificate, which the welcome names, works without a configuration", () =>
+  withTemporaryDirectory(async (data) => {
+    assert.match((await edso(["owner", "certificate", "--data", data])).out, /^(\w\w:){31}\w\w\n$/);
+  }));
+
 test("edso street code invents no code for a mistyped directory", () =>
   withTemporaryDirectory(async (root) => {
     const run = await edso(["street", "code", "--data", join(root, "gatewya")], { openFounding });
