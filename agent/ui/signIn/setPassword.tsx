@@ -92,7 +92,7 @@ function LoginQuestion(props: {
 
 /**
  * Sends secrets together with a new recovery code, and shows that code if they are accepted. The browser draws it,
- * because the gateway's responses are not encrypted.
+ * because a proxy gets the gateway's responses in clear.
  */
 export async function sendWithRecoveryCode(
   action: string,

@@ -10,7 +10,7 @@ import { accessView, endSessions } from "../access/accessView.ts";
 import { endSession, startSession } from "../access/cookies.ts";
 import type { Session } from "../access/sessions.ts";
 import { auditOf, isInstaller, isOwner, visitorOf } from "../access/visitors.ts";
-import { clientOf } from "../clients.ts";
+import { clientOf, isOverTls } from "../clients.ts";
 import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
 import {
@@ -136,6 +136,7 @@ async function stateOf(context: Context, parts: PageParts, session?: Session | n
   return {
     isInStreet: modules.household.isInStreet(),
     isSite: keepsSiteAccounts(modules.dataDirectory),
+    isOverTls: isOverTls(context),
     isInstaller: await isInstaller(context, parts),
     hasPassword: password !== null,
     asksLoginTimes: await parts.owner.asksLoginTimes(),

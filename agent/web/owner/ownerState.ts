@@ -10,6 +10,8 @@ export type OwnerState = {
   readonly isCommunity?: boolean;
   /** True if the browser has a setup session, which it gets by entering the setup code. */
   readonly isInstaller: boolean;
+  /** True if the browser uses the gateway's own HTTPS, and not a proxy's. */
+  readonly isOverTls?: boolean;
   readonly hasPassword: boolean;
   /** True if the household must choose with its password when the installer's logins work. */
   readonly asksLoginTimes?: boolean;

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useContext } from "preact/hooks";
 import type { Recipient } from "../../../web/accounts/accountsRequests.ts";
 import type { AccountState, AccountsState } from "../../../web/accounts/accountsViews.ts";
+import { owner } from "../../frame/session.ts";
 import { Field, type FieldProps, Select } from "../../shared/fields.tsx";
 import { Button, LinkButton } from "../../shared/form.tsx";
 import { Actions } from "../actions.ts";
@@ -114,12 +115,14 @@ function TaxFields({
 function Access({ account, code }: AccountState): VNode {
   const actions = useContext(Actions);
   const replaceCode = () => actions.save("tenant-code", { account }, t.people.codeReplaced);
+  // The plain address first explains the browser's warning to the tenant.
+  const origin = owner.value.isOverTls ? new URL(`http://${location.host}`).origin : location.origin;
   return (
     <section>
       <h2>{t.people.access}</h2>
       {code !== null && (
         <p>
-          {t.people.accessText(`${location.origin}/site`, account)} <b>{code}</b>
+          {t.people.accessText(`${origin}/site`, account)} <b>{code}</b>
         </p>
       )}
       <p class="buttons">
