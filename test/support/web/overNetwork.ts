@@ -23,7 +23,7 @@ async function send(scheme: string, url: string, path: string, asked: Asked) {
   const { port } = new URL(url);
   const headers = {
     host: `${host}:${port}`,
-    origin: `${scheme}://${host}:${port}`,
+    ...(body && { origin: `${scheme}://${host}:${port}` }),
     cookie,
     "content-type": "application/json",
     ...(key && { authorization: `Bearer ${key}` }),
