@@ -16,10 +16,11 @@ import {
 } from "../../config/policy/tariffRequest.ts";
 import { TARIFF_PERIOD_MS, tariffOffsets } from "../../config/policy/utcOffsets.ts";
 import { currentWeek, requestedWeek } from "../../config/policy/weeklyPrices.ts";
+import { daysOf } from "../../core/ledger/chain/retention.ts";
 import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
-import { BILLING_KEEP_DAYS } from "../../core/membership/keepDays.ts";
+import { BILLING_KEEP_DAYS, KEEP_DAYS } from "../../core/membership/keepDays.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import type { PolicyTariff } from "../../core/membership/tariff.ts";
 import { type IntervalIndex, intervalIndex, microCoins, pricePerKwh } from "../../core/units.ts";
@@ -70,7 +71,18 @@ export function newTariffStreet(
   { microgridId, intervalMs, mode, firstInterval }: NewStreet,
   isSite = false,
 ): TariffStreet {
-  return { microgridId, intervalMs, mode, isSite, earliest: firstInterval, deployed: [] };
+  return { microgridId, intervalMs, mode, isSite, firstInterval, earliest: firstInterval, deployed: [] };
+}
+
+/**
+ * Returns the `keepDays` of a policy that starts at `from` and whose signer has named none. A street keeps what it has,
+ * unless these are its first prices and it is too young to lose a block by the shortest retention.
+ */
+export function keepDaysFor(street: TariffStreet, from: number): number | undefined {
+  const { deployed, isSite, firstInterval = 0, earliest, intervalMs } = street;
+  if (deployed.length > 0) return policyBefore(street, from)?.keepDays;
+  if (isSite) return BILLING_KEEP_DAYS;
+  return daysOf(earliest - firstInterval, intervalMs) < KEEP_DAYS.least ? KEEP_DAYS.least : undefined;
 }
 
 /** Returns the first interval in which prices that are signed in the next few minutes can start. */
@@ -112,10 +124,10 @@ function changeFor(request: TariffRequest, street: TariffStreet): TariffChange {
 
   const version = 1 + Math.max(0, ...street.deployed.map((policy) => policy.version));
   const identity = { microgridId: street.microgridId, version, from, to };
-  const forBills = street.isSite && before === undefined && { keepDays: BILLING_KEEP_DAYS };
+  const keepDays = keepDaysFor(street, from);
   const policy = {
     ...terms,
-    ...forBills,
+    ...(keepDays !== undefined && { keepDays }),
     ...(keepsCutOff && cutOff && { cutOff }),
     ...identity,
     prices: [],

@@ -11,8 +11,9 @@ import type { Policy } from "../../core/membership/policy.ts";
 import { choiceOf, isCommunity } from "../../core/membership/sharing.ts";
 import type { Signing } from "../admin/signingStreet.ts";
 import { AppError } from "../failures/appError.ts";
+import { keepDaysFor } from "./planTariff.ts";
 import { readStreetPrices, refuseOldProtocol } from "./streetPrices.ts";
-import { followerWarnings, moneyWarnings, policyBefore } from "./tariffWarnings.ts";
+import { followerWarnings, moneyWarnings } from "./tariffWarnings.ts";
 
 /**
  * Refuses a policy file that cannot follow the street's policies, and names the line to change.
@@ -54,8 +55,14 @@ export async function refuseOutOfSequence(path: string, file: PolicyFile, signin
   if (fault !== null) throw refused(...fault);
 }
 
-const BILLS_NEED_BLOCKS =
-  "Unless `edso street treasurer` names a treasurer, or a gateway has bill.yaml, older periods can never be billed.";
+/** Returns the `keepDays` for a file that names none, so that a change of prices does not change the retention. */
+export async function inheritedKeepDays(
+  [first]: readonly Policy[],
+  signing: Signing,
+): Promise<number | undefined> {
+  const street = await replaceable(signing, first?.tariff !== undefined);
+  return street === null ? undefined : keepDaysFor(street, first?.from ?? 0);
+}
 
 /** Returns what the signer should know about the street's policies that these replace. */
 export async function replacementLines(
@@ -74,15 +81,12 @@ export async function replacementLines(
   );
   const endsDated = overlapped.some(({ tariff }) => tariff?.dated) && !first.tariff?.dated;
   const keepDays = first.keepDays ?? KEEP_DAYS.usual;
-  const keptBefore = policyBefore(street, first.from)?.keepDays ?? KEEP_DAYS.usual;
+  const keptBefore = keepDaysFor(street, first.from) ?? KEEP_DAYS.usual;
   return [
     ...overlapped.map(({ version }) => `This replaces policy ${version}, which does not resume afterwards.`),
     ...[...moneyWarnings(first, street), ...followerWarnings(last, street)].map(({ says }) => says),
     ...(keepDays < keptBefore
-      ? [
-          `Complete blocks will be kept for ${keepDays} days instead of ${keptBefore}; see keepDays.`,
-          ...(street.isSite ? [] : [BILLS_NEED_BLOCKS]),
-        ]
+      ? [`Complete blocks will be kept for ${keepDays} days instead of ${keptBefore}; see keepDays.`]
       : []),
     ...(endsDated ? ["The new policy has no terms for dated prices, so they end."] : []),
   ];

@@ -126,7 +126,13 @@ export function expectedStreet(street: TariffStreet, genesis: GenesisBody, info:
   // A new site has no metering points yet, but its first gateway has no meters of its own.
   const isNewSite = genesis.members.every(({ body }) => body.meters.length === 0);
   const earliest = intervalIndex(street.earliest + (info.blocksBeforeAdminTransaction ?? 0));
-  return { ...street, isSite: street.isSite || isNewSite, earliest, deployed };
+  return {
+    ...street,
+    isSite: street.isSite || isNewSite,
+    firstInterval: genesis.firstInterval,
+    earliest,
+    deployed,
+  };
 }
 
 /** Returns true if an upgrade to a protocol version with tariffs is scheduled or waiting for a block. */

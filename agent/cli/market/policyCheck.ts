@@ -4,13 +4,14 @@ import { Command } from "commander";
 import type { Signing } from "../../app/admin/signingStreet.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { compilePolicy, membersThatFit } from "../../app/prices/compilePolicy.ts";
-import { refuseOutOfSequence, replacementLines } from "../../app/prices/policySequence.ts";
+import { inheritedKeepDays, refuseOutOfSequence, replacementLines } from "../../app/prices/policySequence.ts";
 import { MAX_POLICY_BYTES, signedBytes, signPolicy } from "../../app/prices/signPolicy.ts";
 import { readPolicyFile } from "../../config/policy/policyFile.ts";
 import { pricesOf } from "../../config/policy/policyRules.ts";
 import type { PolicyFile } from "../../config/policy/policySchema.ts";
 import { encode } from "../../core/codec.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
+import { KEEP_DAYS } from "../../core/membership/keepDays.ts";
 import { cborSignedPolicy, MAX_POLICIES, type Policy } from "../../core/membership/policy.ts";
 import { policyFault } from "../../core/membership/validatePolicy.ts";
 import { keyOf } from "../../input/configError.ts";
@@ -87,8 +88,10 @@ async function signAndSubmit(
   flags: ForwardingFlags,
   dependencies: CliDependencies,
 ): Promise<void> {
-  const checked = checkedPolicy(path);
+  const { compiled } = checkedPolicy(path);
   const street = await signingOf(flags, dependencies);
+  const keepDays = await inheritedKeepDays(compiled, street);
+  const checked = checkedPolicy(path, () => keepDays);
   refuseUnfit(path, checked, street);
   await refuseOutOfSequence(path, checked.file, street);
   const warnings = [...checked.warnings, ...(await replacementLines(checked.compiled, street))];
@@ -125,9 +128,15 @@ function refuseUnfit(path: string, { file, compiled }: Checked, { context: { gen
 /**
  * Reads and compiles a policy file, and validates each policy on its own. Only the ledger can check whether
  * they follow on from the deployed policies.
+ *
+ * @param keepDaysOf gives the retention if the file names none. By default, version 1 counts as a new street's.
  */
-export function checkedPolicy(path: string): Checked {
-  const { file, text } = readPolicyFile(path);
+export function checkedPolicy(
+  path: string,
+  keepDaysOf = ({ version }: PolicyFile): number | undefined => (version === 1 ? KEEP_DAYS.least : undefined),
+): Checked {
+  const { file: written, text } = readPolicyFile(path);
+  const file = { ...written, keepDays: written.keepDays ?? keepDaysOf(written) };
   const compiled = compilePolicy(file);
   for (const policy of compiled) {
     const fault = policyFault(policy);

@@ -30,6 +30,7 @@ import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { MEMBER_NAME } from "../../core/membership/enrolment.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { encodeGenesisFile } from "../../core/membership/genesisFile.ts";
+import { BILLING_KEEP_DAYS } from "../../core/membership/keepDays.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import { replaceDurably } from "../../files/durableFile.ts";
@@ -214,7 +215,7 @@ function pricesIn(
   { intervalMs, firstInterval }: Terms,
   { terminal }: MeterDependencies,
 ): readonly Policy[] {
-  const { file, compiled, warnings } = checkedPolicy(path);
+  const { file, compiled, warnings } = checkedPolicy(path, () => BILLING_KEEP_DAYS);
   if (file.microgrid !== site || file.intervalSeconds * 1_000 !== intervalMs)
     throw new AppError("POLICY_REFUSED", {
       why: `${path} is for ${file.microgrid}, with intervals of ${file.intervalSeconds} s`,

@@ -1,8 +1,8 @@
 /** The numbers of days for which gateways keep complete blocks. */
 
 /**
- * The number of days for which blocks are kept. The minimum is well above the 35 days allowed for
- * corrections, and the default is those 35 days plus a year.
+ * The number of days for which blocks are kept. The minimum is well above the 35 days allowed for corrections, and a
+ * new street's first policy names it. `usual` applies under a policy that names none, so it must never be lowered.
  */
 export const KEEP_DAYS = { least: 60, usual: 400, most: 36_500 } as const;
 

@@ -76,8 +76,7 @@ export class NeededPast {
   }
 
   async #readRecentRoles(): Promise<void> {
-    const { context, store, ledger, enrolled } = this.#modules;
-    if (ledger.state.treasurer === undefined) return;
+    const { context, store, enrolled } = this.#modules;
 
     const wasKeeperAt = new Map<Height, boolean>();
     for (const at of store.snapshotHeights().slice(0, HANDOVER_SNAPSHOTS)) {

@@ -14,7 +14,7 @@ const texts = translated({ en: enWhoReads, de: deWhoReads });
 /** @param terms the settings of the street that is being created. A home that joins does not know them yet. */
 export function WhoReads({ terms }: { readonly terms?: TermsRequest }): VNode {
   const { least, usual } = KEEP_DAYS;
-  const days = terms === undefined ? texts.usualDays(least, usual) : texts.days(terms.keepDays ?? usual);
+  const days = terms === undefined ? texts.usualDays(least, usual) : texts.days(terms.keepDays ?? least);
   const rows = [
     [texts.gatewaysTitle, texts.gateways(days)],
     [texts.screensTitle, texts.screens],

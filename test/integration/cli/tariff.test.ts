@@ -216,11 +216,11 @@ test("a policy file replaces those prices, and is told its version and the stree
     await write({ version: "2" });
     assert.match((await sign()).error, "add currency: EUR and supplierPaidBy: homes");
     // The supplier's price is 0.27 on average, so 10 kWh a day use up 10 EUR on the fourth day.
-    await write({ version: "2", currency: "EUR", supplierPaidBy: "street", keepDays: "60" });
+    await write({ version: "2", currency: "EUR", supplierPaidBy: "street" });
     assert.is((await edso(["policy", "check", path, "--json"])).json().creditDays, 4);
     assert.match(
       (await sign()).out,
-      /EUR per kWh.*only about 4 days.*replaces policy 1.*now counts.*60 days instead of 400/s,
+      /EUR per kWh.*kept for 60 days.*only about 4 days.*replaces policy 1.*now counts/s,
     );
     await office.street.pass(2, {});
     assert.match(
@@ -229,11 +229,14 @@ test("a policy file replaces those prices, and is told its version and the stree
     );
     await write({ version: "3", currency: "EUR" });
     assert.match((await sign()).error, "add supplierPaidBy: street to keep paying jointly");
-    await write({ version: "3", currency: "CHF", supplierPaidBy: "homes" });
+    await write({ version: "3", currency: "CHF", supplierPaidBy: "homes", keepDays: "90" });
     assert.match(
       (await sign()).out,
       /own period.*from: \d{4}-\d\d-\d\d, formerCurrency: EUR, exchangeRate: RATE.*no longer counts/s,
     );
+    await office.street.pass(2, {});
+    await write({ version: "4", currency: "CHF", supplierPaidBy: "homes", keepDays: "60" });
+    assert.match((await sign()).out, /60 days\s+instead\s+of\s+90/);
   }));
 
 test("a community has no credit limit, keeps its answer, and refuses terms that contradict it", () =>

@@ -10,6 +10,7 @@ import { RecordsError } from "../../../agent/core/records/recordsError.ts";
 import { DAY_SECONDS } from "../../../agent/core/records/timeRange.ts";
 import { height, type IntervalIndex } from "../../../agent/core/units.ts";
 import type { ExternalStore } from "../../../agent/ports/records.ts";
+import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
 import { memoryStore } from "../../support/fakes/memoryStore.ts";
 import { byAdmin } from "../../support/ledger/governedChain.ts";
 import { commitPaper, paperLedger } from "../../support/ledger/paperLedger.ts";
@@ -47,7 +48,13 @@ async function age({ street }: RecordsStreet): Promise<void> {
       intervals: Array.from({ length: ledger.state.height < 256 ? 1 : 96 }, () => []),
     });
   street.clock.leapTo(ledger.state.nextInterval * HOUR_MS + 1_000);
-  for (const { storeDisk } of street.gateways) Object.assign(storeDisk, withArchives(disk));
+  for (const { name, storeDisk } of street.gateways) {
+    Object.assign(storeDisk, withArchives(disk));
+    // The first two voters would keep the blocks for bills, so they are pruned here.
+    const { context } = street;
+    const modules = { context, store: memoryStore(storeDisk), statements: storeDisk.statements };
+    await pruneOldest({ ...modules, ...FAST_AGEING, enrolled: { name, id: idNamed(name) } }, ledger.state);
+  }
   for (const { name } of street.gateways) await street.restart(name);
 }
 

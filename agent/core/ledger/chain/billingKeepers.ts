@@ -10,23 +10,16 @@ import { enrolledMember } from "../../membership/enrolment.ts";
 import { contextAt, type LedgerContext } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
 
-/**
- * Returns the treasurer's deputy, or null if there is no treasurer or no other voter. Founders come first, because
- * they have seen every block anyway. A gateway that stays offline loses its vote, and with it this task.
- */
+/** Returns the treasurer's deputy, or null if there is no treasurer or no other voter. */
 export function deputyOf(context: LedgerContext, state: LedgerState): MemberId | null {
-  const treasurer = state.treasurer?.gateway;
-  if (treasurer === undefined) return null;
-
-  const { members } = contextAt(context, state, state.height).roster;
-  const voters = members.filter(({ id, isVoter }) => isVoter && id !== treasurer).map(({ id }) => id);
-  const founders = context.genesis.members.map(({ body }) => enrolledMember(body));
-  return founders.find((id) => voters.includes(id)) ?? voters[0] ?? null;
+  return state.treasurer === undefined ? null : (billingKeepers(context, state)[1] ?? null);
 }
 
-/** Returns true if the state makes this member the treasurer or the deputy. */
+/** Returns true for the treasurer and the deputy, and for a street's first two voters until a treasurer is named. */
 export function isBillingKeeper(context: LedgerContext, state: LedgerState, member: MemberId): boolean {
-  return state.treasurer?.gateway === member || deputyOf(context, state) === member;
+  // A site has no treasurer, and its policy already names what its bills need.
+  const isSite = state.treasurer === undefined && (state.roster.points ?? []).length > 0;
+  return !isSite && billingKeepers(context, state).includes(member);
 }
 
 /** Returns the deputy for the treasurer, the treasurer for the deputy, and null for any other member. */
@@ -39,4 +32,16 @@ export function otherBillingKeeper(
   const deputy = deputyOf(context, state);
   if (member === treasurer) return deputy;
   return member === deputy ? treasurer : null;
+}
+
+/**
+ * Founders come first, because they have seen every block anyway. A gateway that stays offline loses its vote, and
+ * with it this task.
+ */
+function billingKeepers(context: LedgerContext, state: LedgerState): readonly MemberId[] {
+  const { members } = contextAt(context, state, state.height).roster;
+  const voters = members.filter(({ isVoter }) => isVoter).map(({ id }) => id);
+  const founders = context.genesis.members.map(({ body }) => enrolledMember(body));
+  const named = state.treasurer === undefined ? [] : [state.treasurer.gateway];
+  return [...new Set([...named, ...founders.filter((id) => voters.includes(id)), ...voters])].slice(0, 2);
 }

@@ -10,14 +10,14 @@ const test = suite("the ledger's keeper");
 test("measures the free space at every check, and the ledger's files only after a block", async () => {
   const { context } = new MemoryStreet({ gateways: 1 });
   const clock = new FakeClock();
-  const ledger = { state: genesisState(context) };
+  const ledger = { state: genesisState(context), next: context };
   const counts = { space: 0, files: 0 };
   const keeper = new LedgerKeeper({
     context,
     clock,
     ledger,
     enrolled: context.roster.members[0],
-    store: { base: 0, sizeBytes: async () => ++counts.files },
+    store: { base: 0, snapshotHeights: () => [], sizeBytes: async () => ++counts.files },
     disk: { status: async () => ({ freeBytes: ++counts.space }) },
   } as never);
   await keeper.start();
