@@ -9,13 +9,13 @@ import type { StartedAgent } from "../services/startAgent.ts";
 /** Starts maintaining the totals, and returns a function that stops it. */
 export function startTotals(
   dataDirectory: string,
-  { ledger, view, onFault }: StartedAgent,
+  { ledger, keeper, view, onFault }: StartedAgent,
   {
     self,
     ...modules
   }: Pick<AgentModules, "context" | "self" | "store" | "disk" | "clock" | "logger" | "differences">,
 ): () => Promise<void> {
-  const keeper = new TotalsUpdater({
+  const updater = new TotalsUpdater({
     ...modules,
     self: self.id,
     files: new TotalsFiles(dataDirectory),
@@ -24,6 +24,11 @@ export function startTotals(
     onFailure: (error) => isLedgerDamage(error) && onFault(error),
     onCommit: (listener) => ledger.onCommit(({ block }) => listener(block)),
   });
-  keeper.start();
-  return () => keeper.stop();
+  updater.start();
+  // A gateway that receives no blocks still prunes, and the totals of those blocks must go too.
+  const unsubscribe = keeper.onPruned(() => updater.runIfDue());
+  return () => {
+    unsubscribe();
+    return updater.stop();
+  };
 }

@@ -78,8 +78,10 @@ export async function removePrunedDifferences(
 ): Promise<void> {
   for (const name of await store.names()) {
     const at = parsedName(name)?.height;
-    // A gateway that has adopted a snapshot has blocks below its base until it has archived them.
-    const isHeld = at !== undefined && (at > ledger.base || (await ledger.block(height(at))) !== null);
+    // The base is archived. A gateway that has adopted a snapshot has blocks below it until it has archived them.
+    const isHeld =
+      at !== undefined &&
+      (at > ledger.base || (at < ledger.base && (await ledger.block(height(at))) !== null));
     if (!isHeld) await store.remove(name);
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Stores the household's own part of the blocks that the ledger has pruned. It handles only bytes, whose
- * format core/ledger/reports/volume defines.
+ * format core/ledger/reports/archive defines.
  */
 
 /** The blocks `first` to `last`, and the intervals `[from, to)` that they settled. */
@@ -23,13 +23,13 @@ export interface ArchiveStore {
    */
   ranges(): Promise<readonly ArchiveRange[]>;
   /**
-   * Returns the longest archive that starts with this block, or null.
+   * Returns the longest archive that starts with the block `first`, or the one that ends with `last`, or null.
    *
    * @throws StoreError `STATEMENTS_READ`, `STATEMENTS_DAMAGED`
    */
-  archive(first: number): Promise<Uint8Array | null>;
+  archive(first: number, last?: number): Promise<Uint8Array | null>;
   /**
-   * Stores an archive. It is complete and durable when the promise resolves.
+   * Stores an archive, or atomically replaces the one with this range. It is complete and durable when the promise resolves.
    *
    * @throws StoreError `STATEMENTS_WRITE`
    */

@@ -18,4 +18,6 @@ export interface DiskSpace {
    * @returns the number of bytes freed
    */
   freeUpSpace(): Promise<number>;
+  /** Empties the ledgers, and deletes the vote journal, that were moved aside as damaged before a time. */
+  eraseDamagedBefore?(beforeMs: number): Promise<void>;
 }

@@ -145,6 +145,12 @@ export interface LedgerStore {
    */
   dropBelow(height: Height, state: Uint8Array | null): Promise<void>;
   /**
+   * Atomically replaces the bytes of the ledger's only block and of the state after it, and erases the old ones.
+   *
+   * @throws StoreError `STORE_NOT_NEXT` unless the block is both the base and the head, `STORE_WRITE`
+   */
+  replaceOnlyBlock(block: StoredBlock, state: Uint8Array): Promise<void>;
+  /**
    * Atomically extends the chain with older blocks. Does nothing if the base has changed in the meantime.
    *
    * @throws StoreError

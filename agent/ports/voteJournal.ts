@@ -112,5 +112,12 @@ export interface VoteJournal {
    * @throws JournalError in the same cases as `append`
    */
   enter(epoch: EnteredEpoch, forgiven: number | null): Promise<void>;
+  /**
+   * Erases the blocks and the held items of the heights below this one, which must be decided. The last votes stay.
+   * Nothing is written if the file has no such data, or is damaged.
+   *
+   * @throws JournalError in the same cases as `append`
+   */
+  forgetBlocksBelow(height: Height): Promise<void>;
   close(): Promise<void>;
 }

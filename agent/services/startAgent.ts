@@ -31,6 +31,7 @@ export type StartedAgent = Pick<NotifierModules, "mayLast"> & {
   /** The implementation of the local API. */
   readonly view: AgentView;
   readonly ledger: Pick<LedgerService, "next" | "state" | "onCommit">;
+  readonly keeper: Pick<LedgerKeeper, "onPruned">;
   readonly changes: ChangeQueue;
   /** The integrations that start after the agent add themselves here, so that Health shows their failures. */
   readonly integrations: Set<Integration>;
@@ -56,7 +57,7 @@ export async function startAgent(modules: AgentModules): Promise<StartedAgent> {
     const integrations = new Set<Integration>();
     const status = await startStatus({ ...core, ...control, ...features, keeper, integrations }, closers);
     const { ledger, changes, onFault } = core;
-    return { ...status, ledger, changes, integrations, onFault, stop: () => closeAll(closers) };
+    return { ...status, ledger, keeper, changes, integrations, onFault, stop: () => closeAll(closers) };
   } catch (error) {
     await closeAll(closers);
     await restoreLimits(modules);

@@ -26,6 +26,7 @@ for (const [name, shelfIn] of [
       for (const span of [...spans.toReversed(), ...spans]) await shelf.keep(span, Uint8Array.of(span.last));
       assert.equal(await shelf.ranges(), spans);
       assert.equal(await shelf.archive(9), Uint8Array.of(99));
+      assert.equal([await shelf.archive(9, 20), await shelf.archive(9, 21)], [Uint8Array.of(20), null]);
       assert.ok((await shelf.sizeBytes()) > 0);
     }));
 

@@ -338,6 +338,22 @@ for (const [name, withDisk] of subjects) {
   );
 
   test(
+    "replaces a block and its state only if there is no other",
+    withStore(async (store, reopen) => {
+      await commitUpTo(store, 3);
+      const block = { ...storedBlock(3), block: Uint8Array.of(7) };
+      await failsWith(() => store.replaceOnlyBlock(block, stateAfter(9)), "STORE_NOT_NEXT");
+      await store.dropBelow(height(3), stateAfter(3));
+      await store.replaceOnlyBlock(block, stateAfter(9));
+      const again = await reopen();
+      assert.equal(
+        [await again.block(height(3)), (await again.head())?.state, (await again.snapshot(height(3)))?.state],
+        [block, stateAfter(9), stateAfter(9)],
+      );
+    }),
+  );
+
+  test(
     "begins with an adopted block, whatever is dropped at the same time",
     withStore(async (store, reopen) => {
       await commitUpTo(store, 3);

@@ -1,7 +1,7 @@
 /**
  * Stores this gateway's consensus votes in a journal file. A vote is appended durably before it is published.
  * The file also counts the gateway's starts and records when the gateway must abstain. Votes of decided
- * heights are dropped when the file is full and is rewritten.
+ * heights are dropped when the file is full and is rewritten, or when their blocks are pruned.
  *
  * A damaged file is left unchanged and accepts no more records, because the votes that it held can no longer
  * be determined.
@@ -20,8 +20,10 @@ import { SerialQueue } from "./serialQueue.ts";
 import {
   EMPTY_VOTE_JOURNAL,
   followVoteRecord,
+  oldestBlockIn,
   summariseVotes,
   type VoteJournalState,
+  withoutBlocksBelow,
 } from "./voteJournalState.ts";
 import { decodeVoteRecord, encodeVoteRecord, VOTE_JOURNAL, type VoteRecord } from "./voteRecord.ts";
 
@@ -30,8 +32,12 @@ const CAPACITY_BYTES = 8_388_608;
 /** Enough for a day and a half in a street of seven homes. */
 const USUAL_BYTES = 524_288;
 const JOURNAL = { ...VOTE_JOURNAL, usualBytes: USUAL_BYTES };
-/** Maximum number of queued calls. The only callers are one consensus service and one guard of the key. */
+/** Maximum number of queued calls. The only callers are the consensus service, the guard of the key and the pruning. */
 const MAX_WAITING = 16;
+const NOTHING_REPLAYED: Replayed = { state: EMPTY_VOTE_JOURNAL, oldestBlock: Infinity };
+
+/** The state after a file's records, and the lowest height of which any of them has a block. */
+type Replayed = { readonly state: VoteJournalState; readonly oldestBlock: number };
 
 /** Options of {@link openVoteJournal}. */
 export type VoteJournalOptions = {
@@ -49,9 +55,9 @@ export async function openVoteJournal(path: string, options: VoteJournalOptions 
   const { capacityBytes = CAPACITY_BYTES } = options;
   const { journal, records, damage } = await openJournal(path, { ...JOURNAL, capacityBytes });
   if (damage !== null) return new FileVoteJournal(journal, `${damage.reason} damaged`);
-  const state = readState(records);
-  if (state === null) return new FileVoteJournal(journal, "content damaged");
-  const opened = new FileVoteJournal(journal, null, state);
+  const replayed = replay(records);
+  if (replayed === null) return new FileVoteJournal(journal, "content damaged");
+  const opened = new FileVoteJournal(journal, null, replayed);
   try {
     await opened.countStart();
     return opened;
@@ -84,8 +90,8 @@ export async function openEmptyVoteJournal(path: string): Promise<void> {
 export async function copyWithoutVotes(path: string, to: string, head: Height): Promise<void> {
   const content = await readJournal(path, VOTE_JOURNAL);
   if (content === null) return;
-  const state = content.damage === null ? readState(content.records) : null;
-  if (state === null) throw new JournalError("JOURNAL_DAMAGED", { path });
+  const state = content.damage === null ? replay(content.records)?.state : undefined;
+  if (state === undefined) throw new JournalError("JOURNAL_DAMAGED", { path });
   const returnedAt = state.returnedAt !== null && state.returnedAt > head ? null : state.returnedAt;
   const records = summariseVotes({ ...state, returnedAt, votes: [], held: null });
   const { journal } = await openJournal(to, { ...JOURNAL, capacityBytes: CAPACITY_BYTES });
@@ -99,11 +105,13 @@ class FileVoteJournal implements VoteJournal {
   readonly #journal: JournalFile;
   readonly #queue = new SerialQueue(MAX_WAITING);
   #state: VoteJournalState;
+  #oldestBlock: number;
 
-  constructor(journal: JournalFile, damage: string | null, state: VoteJournalState = EMPTY_VOTE_JOURNAL) {
+  constructor(journal: JournalFile, damage: string | null, { state, oldestBlock } = NOTHING_REPLAYED) {
     this.#journal = journal;
     this.damage = damage;
     this.#state = state;
+    this.#oldestBlock = oldestBlock;
   }
 
   get starts(): number {
@@ -169,6 +177,12 @@ class FileVoteJournal implements VoteJournal {
     await this.#queue.run(() => this.#write({ kind: "epoch", epoch, forgiven }));
   }
 
+  async forgetBlocksBelow(height: Height): Promise<void> {
+    await this.#queue.run(async () => {
+      if (this.#oldestBlock < height) await this.#rewrite(withoutBlocksBelow(this.#state, height), 0);
+    });
+  }
+
   async close(): Promise<void> {
     await this.#queue.run(() => this.#journal.close());
   }
@@ -180,6 +194,7 @@ class FileVoteJournal implements VoteJournal {
     if (!this.#journal.fits(payload.length)) await this.#rewrite(this.#state, payload.length);
     await this.#journal.append(payload);
     this.#state = next;
+    this.#oldestBlock = Math.min(this.#oldestBlock, oldestBlockIn(next));
   }
 
   #after(record: VoteRecord, state = this.#state): VoteJournalState {
@@ -194,6 +209,7 @@ class FileVoteJournal implements VoteJournal {
     const records = summariseVotes(state).map((kept) => encodeVoteRecord(kept, state.electors));
     await this.#journal.rewrite(records, nextBytes);
     this.#state = state;
+    this.#oldestBlock = oldestBlockIn(state);
   }
 }
 
@@ -201,14 +217,16 @@ class FileVoteJournal implements VoteJournal {
  * Replays the records. Returns null if a record has a valid checksum but does not follow from the earlier
  * ones, because no known code writes such a record.
  */
-function readState(records: readonly JournalRecord[]): VoteJournalState | null {
+function replay(records: readonly JournalRecord[]): Replayed | null {
+  let oldestBlock = Infinity;
   let state: VoteJournalState | null = EMPTY_VOTE_JOURNAL;
   for (const [position, { payload }] of records.entries()) {
     const record = decodeVoteRecord(payload, state.electors);
     state = record.kind === "accept" ? followVoteRecord(state, record.value, position === 0) : null;
     if (state === null) return null;
+    oldestBlock = Math.min(oldestBlock, oldestBlockIn(state));
   }
-  return state;
+  return { state, oldestBlock };
 }
 
 function placeOf(record: VoteRecord) {

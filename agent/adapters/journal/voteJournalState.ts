@@ -44,6 +44,26 @@ export function summariseVotes(state: VoteJournalState): readonly VoteRecord[] {
   ];
 }
 
+/** Removes the neighbours' data from the votes and items of the heights below one, but keeps what was signed. */
+export function withoutBlocksBelow<State extends Pick<VoteJournalState, "votes" | "held">>(
+  state: State,
+  height: number,
+): State {
+  const votes = state.votes.map(({ message, basis }): OwnVote => {
+    if (message.height >= height) return { message, basis };
+    return { message: message.kind === "proposal" ? { ...message, body: null } : message, basis: null };
+  });
+  return { ...state, votes, held: state.held !== null && state.held.height >= height ? state.held : null };
+}
+
+/** Returns the lowest height of which a state has a block or held items, or infinity if it has none. */
+export function oldestBlockIn({ votes, held }: VoteJournalState): number {
+  const withBlock = votes.find(
+    ({ message, basis }) => basis !== null || (message.kind === "proposal" && message.body !== null),
+  );
+  return Math.min(withBlock?.message.height ?? Infinity, held?.height ?? Infinity);
+}
+
 /**
  * Applies one record to the state of the records before it.
  *

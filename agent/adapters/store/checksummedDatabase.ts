@@ -18,6 +18,7 @@ import {
   rangeFrom,
   rangesBelow,
   snapshotKey,
+  VERIFIED_KEY,
 } from "./keySpace.ts";
 import { LedgerTail } from "./ledgerTail.ts";
 import { openFault, readFault, writeFault } from "./levelFault.ts";
@@ -210,13 +211,16 @@ export class ChecksummedDatabase {
   }
 
   /**
-   * Compacts a key range. A deletion only writes a tombstone, and the space is freed when the tables with
-   * those keys are rewritten.
+   * Erases the deleted and replaced values below a height from the files, and the earlier values of the head. LevelDB
+   * keeps them until it compacts their range, and the tail until it is full.
    */
-  async compact({ gte, lt }: KeyRange): Promise<void> {
-    await this.#database.compactRange(gte, lt).catch((cause: unknown) => {
-      throw writeFault(this.#directory, cause);
-    });
+  async eraseOldValues(below: Height): Promise<void> {
+    await this.#writing(() => this.#endTail([]));
+
+    for (const { gte, lt } of [{ gte: HEAD_KEY, lt: VERIFIED_KEY }, ...Object.values(rangesBelow(below))])
+      await this.#database.compactRange(gte, lt).catch((cause: unknown) => {
+        throw writeFault(this.#directory, cause);
+      });
   }
 
   /** Throws the StoreError `STORE_WRITE` of an earlier failed write, if there was one. */

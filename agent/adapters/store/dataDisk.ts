@@ -1,5 +1,5 @@
 /** Inspects the file system of a data directory with statfs(2) and access(2). */
-import { accessSync, constants, statfsSync } from "node:fs";
+import { accessSync, constants, rmSync, statfsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { DiskSpace } from "../../ports/diskSpace.ts";
 
@@ -17,6 +17,11 @@ export function dataDisk(dataDirectory: string): DiskSpace {
     },
     // Imported on demand, because `doctor` only checks the space and must not load LevelDB.
     freeUpSpace: async () => (await import("./quarantine.ts")).emptyMovedAside(join(dataDirectory, "ledger")),
+    eraseDamagedBefore: async (beforeMs) => {
+      await (await import("./quarantine.ts")).emptyMovedAside(join(dataDirectory, "ledger"), beforeMs);
+      const journal = join(dataDirectory, "votes.journal.damaged");
+      if ((statSync(journal, { throwIfNoEntry: false })?.mtimeMs ?? beforeMs) < beforeMs) rmSync(journal);
+    },
   };
 }
 

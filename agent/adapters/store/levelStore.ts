@@ -24,7 +24,6 @@ import {
   FORMAT_KEY,
   heightOfHashKey,
   rangeFrom,
-  rangesBelow,
   snapshotKey,
 } from "./keySpace.ts";
 import { type LedgerEnds, readEnds, readHead } from "./ledgerEnds.ts";
@@ -235,8 +234,17 @@ class LevelStore implements LedgerStore {
       if (state !== null) this.#noteSnapshot(at);
     });
 
-    // LevelDB frees the space of deleted keys only when it compacts their range.
-    for (const range of Object.values(rangesBelow(at))) await this.#database.compact(range);
+    await this.#database.eraseOldValues(at);
+  }
+
+  async replaceOnlyBlock(block: StoredBlock, state: Uint8Array): Promise<void> {
+    await this.#turns.take(async () => {
+      if (block.height !== this.#base || block.height !== this.#headHeight)
+        throw new StoreError("STORE_NOT_NEXT", { height: block.height, headHeight: this.#headHeight });
+      await this.#database.write(adoptionChanges(block, state, []));
+    });
+
+    await this.#database.eraseOldValues(height(block.height + 1));
   }
 
   prepend(past: StoredPast): Promise<void> {

@@ -74,11 +74,13 @@ export async function ledgersMovedAside(directory: string): Promise<readonly str
  * Empties the damaged ledgers next to `directory`, but keeps their directories. The current ledger must have
  * replaced them.
  *
+ * @param beforeMs spares the ledgers that were moved aside at this time or later
  * @returns the number of bytes freed
  */
-export async function emptyMovedAside(directory: string): Promise<number> {
+export async function emptyMovedAside(directory: string, beforeMs?: number): Promise<number> {
   let freedBytes = 0;
   for (const path of await pathsMovedAside(directory)) {
+    if (beforeMs !== undefined && basename(path) >= prefixOf(directory) + timeName(beforeMs)) continue;
     for (const file of await readdir(path)) {
       const at = join(path, file);
       freedBytes += (await stat(at)).size;

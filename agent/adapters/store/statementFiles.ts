@@ -1,5 +1,5 @@
 /**
- * Stores statement archives as files that are written once. The name `FIRST-LAST.FROM-TO.cbor.gz` gives the
+ * Stores statement archives as files. The name `FIRST-LAST.FROM-TO.cbor.gz` gives the
  * range of blocks and the range of intervals.
  */
 
@@ -22,8 +22,10 @@ export function statementFiles(directory: string): ArchiveStore {
 
   return {
     ranges: () => rangesIn(directory),
-    archive: async (first) => {
-      const range = (await rangesIn(directory)).find((one) => one.first === first);
+    archive: async (first, last) => {
+      const range = (await rangesIn(directory)).find(
+        (one) => one.first === first && one.last === (last ?? one.last),
+      );
       return range === undefined ? null : unpacked(pathOf(range));
     },
     keep: async (range, archive) => {

@@ -41,7 +41,8 @@ export async function* ownBlocks(
     const { inclusionProofs, certificate, closing } = await readArchive(source, context, range);
     for (const inclusionProof of inclusionProofs.filter(({ block }) => block.header.to >= from)) {
       const isLast = inclusionProof === inclusionProofs.at(-1);
-      const state = async () => (isLast ? closing : null);
+      const state = async () =>
+        isLast && [...keys].some((key) => closing.members.has(key)) ? closing : null;
       yield { inclusionProof, proven: () => inclusionProof, certificate: isLast ? certificate : null, state };
     }
   }

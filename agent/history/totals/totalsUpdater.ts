@@ -72,9 +72,9 @@ export class TotalsUpdater {
       const { intervalMs } = this.#modules.context.genesis;
       if (block !== undefined && lateEnergyIn(block, intervalMs).length > 0)
         this.#lateHeight = block.header.height;
-      this.#runIfDue();
+      this.runIfDue();
     });
-    this.#runIfDue();
+    this.runIfDue();
   }
 
   /** Stops the updates. Resolves when the step in progress has finished. */
@@ -85,7 +85,8 @@ export class TotalsUpdater {
     await this.#running;
   }
 
-  #runIfDue(): void {
+  /** Starts a pass if the ledger has changed since the last one. */
+  runIfDue(): void {
     if (this.#isStopped || this.#running !== null || this.#position() === this.#covered) return;
     this.#running = this.#pass()
       .catch((error: unknown) => {
@@ -95,7 +96,7 @@ export class TotalsUpdater {
       })
       .finally(() => {
         this.#running = null;
-        this.#runIfDue();
+        this.runIfDue();
       });
   }
 

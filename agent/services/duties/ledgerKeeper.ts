@@ -19,32 +19,34 @@ import {
   yearsLeft,
 } from "../../core/ledger/chain/retention.ts";
 import { snapshotBelow } from "../../core/ledger/chain/snapshotPlan.ts";
+import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { type Height, height } from "../../core/units.ts";
-import type { ArchiveStore } from "../../ports/archiveStore.ts";
+import { DAY_MS, type Height, height, type IntervalIndex } from "../../core/units.ts";
+import type { ArchiveRange, ArchiveStore } from "../../ports/archiveStore.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { DiskSpace } from "../../ports/diskSpace.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Random } from "../../ports/random.ts";
 import type { Transport } from "../../ports/transport.ts";
+import type { VoteJournal } from "../../ports/voteJournal.ts";
 import type { Refusals } from "../base/refusals.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { ChainModules } from "../ledger/ledgerOpening.ts";
 import type { PruningModules } from "../ledger/pruning.ts";
-import { pruneOldest, storedHeader } from "../ledger/pruning.ts";
+import { convertArchive, pruneNewest, pruneOldest, storedHeader } from "../ledger/pruning.ts";
 import type { Releases } from "../ledger/releases.ts";
 import type { BackfillModules } from "../network/backfill.ts";
 import { fetchBackfill, PAST_FREE_BYTES, servesPast } from "../network/backfill.ts";
 import type { SyncPeers } from "../network/syncPeers.ts";
 import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
-import { type DepartureModules, presentAfterMove } from "./departure.ts";
 import { NeededPast } from "./neededPast.ts";
+import { type PruningTimeModules, pruningTime } from "./pruningTime.ts";
 
 /** The dependencies of {@link LedgerKeeper}. */
 export type KeeperModules = ChainModules &
   Retention &
   Pick<PruningModules, "differences"> &
-  Pick<DepartureModules, "keepsCommunity"> & {
+  Pick<PruningTimeModules, "keepsCommunity"> & {
     readonly enrolled: PruningModules["enrolled"];
     /** The store for statement archives. Without it, nothing is pruned. */
     readonly statements?: ArchiveStore;
@@ -53,6 +55,7 @@ export type KeeperModules = ChainModules &
     readonly ledger: Pick<LedgerService, "state" | "next">;
     readonly peers: Pick<SyncPeers, "lacksNext">;
     readonly releases: Pick<Releases, "own">;
+    readonly voteJournal: Pick<VoteJournal, "forgetBlocksBelow">;
     readonly disk: DiskSpace;
     readonly transport: Transport;
     readonly clock: Clock;
@@ -75,6 +78,8 @@ const PAST_WAIT_MS = 600_000;
 /** That wait doubles with each consecutive failure, up to about a day. */
 const MAX_DOUBLINGS = 7;
 const REQUEST_TIMEOUT_MS = 10_000;
+/** The statement archives that one check reads, and converts if necessary. A year of them takes nine checks. */
+const ARCHIVES_PER_CHECK = 16;
 
 type StoredSizes = Readonly<
   Record<"ledger" | "statements", { readonly bytes: number; readonly days: number }>
@@ -85,6 +90,10 @@ type Intervals = { readonly from: number; readonly to: number };
 export class LedgerKeeper {
   readonly #modules: KeeperModules;
   readonly #needed: NeededPast;
+  readonly #present: () => IntervalIndex | null;
+  readonly #listeners = new Set<() => void>();
+  /** The statement archives that were there at the start, and have not been read yet. */
+  #unreadArchives: ArchiveRange[] | null = null;
   #cancel: Cancel = () => {};
   #isStopped = false;
   #pastDueMs = 0;
@@ -95,6 +104,7 @@ export class LedgerKeeper {
 
   constructor(modules: KeeperModules) {
     this.#needed = new NeededPast(modules);
+    this.#present = () => pruningTime(modules, modules.ledger.state);
     this.#modules = { ...modules, leastKeptDays: () => this.#needed.leastKeptDays() };
   }
 
@@ -106,6 +116,12 @@ export class LedgerKeeper {
   /** The treasurer or the deputy, if it lacked blocks for bills at the last check. Only those two gateways find out. */
   get lacking(): MemberId | null {
     return this.#lacking;
+  }
+
+  /** Calls a listener after blocks have been pruned, until the returned function is called. */
+  onPruned(listener: () => void): Cancel {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
   }
 
   /** Measures the disk usage before it returns. Nothing is changed until the first check. */
@@ -160,19 +176,55 @@ export class LedgerKeeper {
       await this.#refill();
     } catch (error) {
       if (this.#isStopped) return;
-      if (!isAgentError(error) || error.code !== "STATEMENTS_WRITE") return onFault(error);
+      if (!isAgentError(error) || !error.code.startsWith("STATEMENTS_")) return onFault(error);
       logger.error("ledger.not-pruned", error);
     }
     await this.#measureAndWait();
   }
 
   async #prune(): Promise<void> {
-    const { statements, isUpdateProved, ledger, logger } = this.#modules;
+    const { statements, isUpdateProved, store, ledger, enrolled, voteJournal, logger } = this.#modules;
     if (statements === undefined || (await isUpdateProved?.()) === false) return;
-    const present = presentAfterMove(this.#modules, ledger.state);
-    const lowest = await pruneOldest({ ...this.#modules, statements }, ledger.state, present);
-    if (lowest !== null)
-      logger.info("ledger.pruned", { lowest, keptDays: keptDaysAt(ledger.state, this.#modules) });
+    const modules = { ...this.#modules, statements };
+    const { state, next } = ledger;
+    const present = this.#present();
+
+    const lowest = await pruneOldest(modules, state, present);
+    if (lowest !== null) logger.info("ledger.pruned", { lowest, keptDays: keptDaysAt(state, modules) });
+
+    // A removed gateway may still have to vote until its removal is active.
+    const hasLeft = hasMovedOut(state, enrolled.id) && !next.roster.byId.has(enrolled.id);
+    if (hasLeft) await pruneNewest(modules, state, present);
+
+    // The other files follow the ledger.
+    if (lowest !== null) for (const listener of this.#listeners) listener();
+    await voteJournal.forgetBlocksBelow(hasLeft ? height(state.height + 1) : store.base);
+    if (lowest !== null || this.#unreadArchives === null) await this.#eraseDamaged();
+    await this.#convertArchives(statements);
+  }
+
+  /** A damaged copy has nothing newer than the time at which it was moved aside. */
+  async #eraseDamaged(): Promise<void> {
+    const { ledger, disk, clock, logger } = this.#modules;
+    // A copy may still be put back in place of an empty ledger.
+    if (this.#present() === null || ledger.state.height === 0) return;
+    await disk
+      .eraseDamagedBefore?.(clock.nowMs() - keptDaysAt(ledger.state, this.#modules) * DAY_MS)
+      .catch((error: unknown) => logger.error("ledger.not-pruned", error));
+  }
+
+  async #convertArchives(statements: ArchiveStore): Promise<void> {
+    const { context, logger } = this.#modules;
+    this.#unreadArchives ??= [...(await statements.ranges())];
+
+    for (const range of this.#unreadArchives.splice(0, ARCHIVES_PER_CHECK)) {
+      // An archive that cannot be converted stays as it is until the next start, and holds up no other.
+      const code = await convertArchive({ context, statements }, range).catch((error: unknown) => {
+        if (isAgentError(error)) return error.code;
+        throw error;
+      });
+      if (code !== null) logger.warn("statements.not-converted", { first: range.first, code });
+    }
   }
 
   async #refill(): Promise<void> {
@@ -180,7 +232,7 @@ export class LedgerKeeper {
     const peerId = this.#choosePeer();
     if (peerId === null) return;
     const header = await storedHeader(store, store.base);
-    if (isExpired(header, ledger.state, context.genesis.intervalMs, this.#modules)) return;
+    if (isExpired(header, ledger.state, context.genesis.intervalMs, this.#modules, this.#present())) return;
     const ask = (request: Uint8Array) => this.#ask(peerId, request);
     const fetching = {
       context,

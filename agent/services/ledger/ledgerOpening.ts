@@ -7,7 +7,8 @@
  */
 
 import { isAgentError } from "../../core/errors.ts";
-import { type ChainPlace, proveState, validateLink } from "../../core/ledger/chain/certifiedState.ts";
+import { type ChainPlace, validateLink } from "../../core/ledger/chain/certifiedState.ts";
+import { proveStoredState } from "../../core/ledger/chain/reducedState.ts";
 import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
 import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
@@ -180,7 +181,7 @@ export async function provenSnapshot({ context, store }: ChainModules, at: Heigh
 }
 
 function proven(context: LedgerContext, block: StoredBlock, state: Uint8Array): LedgerState {
-  const verdict = proveState(context, block, state);
+  const verdict = proveStoredState(context, block, state);
   if (verdict.kind !== "accept") throw damagedBy(block.height, verdict);
   return verdict.value;
 }

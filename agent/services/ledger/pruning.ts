@@ -11,9 +11,15 @@ import { readBlock } from "../../core/ledger/blocks/block.ts";
 import { readHeader } from "../../core/ledger/blocks/header.ts";
 import type { CertifiedState, ChainPlace } from "../../core/ledger/chain/certifiedState.ts";
 import { validateLink } from "../../core/ledger/chain/certifiedState.ts";
-import { daysOf, isExpired, keptDaysAt, type Retention } from "../../core/ledger/chain/retention.ts";
+import { isReduced, reduceState } from "../../core/ledger/chain/reducedState.ts";
+import { isExpired, type Retention } from "../../core/ledger/chain/retention.ts";
 import { snapshotAbove } from "../../core/ledger/chain/snapshotPlan.ts";
-import { encodeArchive, FULL_ARCHIVE_BYTES } from "../../core/ledger/reports/archive.ts";
+import {
+  encodeArchive,
+  FULL_ARCHIVE_BYTES,
+  readArchive,
+  withoutNeighbours,
+} from "../../core/ledger/reports/archive.ts";
 import { type BlockDifferences, ownDifferences } from "../../core/ledger/reports/difference.ts";
 import { cborDifferences } from "../../core/ledger/reports/differenceCodec.ts";
 import {
@@ -26,15 +32,16 @@ import {
   openStreetHistory,
   withRosterHistoryEntry,
 } from "../../core/ledger/reports/streetHistory.ts";
-import { genesisState } from "../../core/ledger/state/context.ts";
+import { genesisState, newestEpoch } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { encodeState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { baseHeight } from "../../core/membership/epoch.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { Height, IntervalIndex } from "../../core/units.ts";
 import { height } from "../../core/units.ts";
 import { FinalBlocks, type FinalSource } from "../../history/finalBlocks.ts";
-import type { ArchiveStore } from "../../ports/archiveStore.ts";
+import type { ArchiveRange, ArchiveStore } from "../../ports/archiveStore.ts";
 import type { DifferenceStore } from "../../ports/differenceStore.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import { ledgerHistory } from "./ledgerHistory.ts";
@@ -54,7 +61,7 @@ export type PruningModules = ChainModules &
  * Prunes the oldest run of blocks if it has expired.
  *
  * @param head the state after the newest block
- * @param present the clock's interval, if the gateway has moved out and its blocks age by the clock
+ * @param present the clock's interval, if blocks also age by the clock
  * @returns the lowest remaining height, or null if nothing is old enough
  * @throws ServiceError `LEDGER_DAMAGED`; StoreError. In both cases nothing is pruned.
  */
@@ -67,15 +74,12 @@ export async function pruneOldest(
   // A chain must begin with a stored state, so blocks are pruned only in whole runs between snapshots.
   const lowest = await store.blockAbove(height(0));
   if (lowest === null || lowest >= head.height) return null;
-  // After a move, no block will complete the last run, so it ends at the head.
+  // No block may ever complete the last run, so it ends at the head. The newest block itself always stays.
   if (present === null && snapshotAbove(lowest) > head.height) return null;
   const last = height(Math.min(await lastOfRun(store, lowest), head.height));
 
   const header = await storedHeader(store, last);
-  const { intervalMs } = context.genesis;
-  const isOldByClock =
-    present !== null && daysOf(present - header.to - 1, intervalMs) >= keptDaysAt(head, modules);
-  if (!isOldByClock && !isExpired(header, head, intervalMs, modules)) return null;
+  if (!isExpired(header, head, context.genesis.intervalMs, modules, present)) return null;
 
   const opening = await stateToBeginWith(modules, lowest);
   if (opening === null || opening.height === last) {
@@ -88,6 +92,53 @@ export async function pruneOldest(
   const closing = await writeArchive(modules, opening, last, await ownKeys(modules, opening, head));
   await store.dropBelow(closing.height, closing.state);
   return closing.height;
+}
+
+/**
+ * Removes the neighbours' data from the newest block and its state, once all older blocks are pruned. The ledger can
+ * never continue afterwards, so call it only for a gateway that is no longer on the roster.
+ *
+ * @throws ServiceError `LEDGER_DAMAGED`; StoreError
+ */
+export async function pruneNewest(
+  modules: PruningModules,
+  head: LedgerState,
+  present: IntervalIndex | null,
+): Promise<void> {
+  const { context, store } = modules;
+  // Every start compares the whole state with a recovery that names it.
+  if (head.height <= baseHeight(newestEpoch(context))) return;
+  if (store.base !== head.height || (await store.blockAbove(height(0))) !== head.height) return;
+
+  const stored = await storedBlock(store, head.height);
+  const header = await storedHeader(store, head.height);
+  if (isReduced(stored.block) || !isExpired(header, head, context.genesis.intervalMs, modules, present))
+    return;
+
+  const { state, ...block } = reduceState(stored, head, await ownKeys(modules, head, head));
+  await store.replaceOnlyBlock(block, state);
+}
+
+/**
+ * Removes the neighbours' data from a statement archive that an earlier release wrote. The new file replaces the old
+ * one atomically, so a power cut leaves one of the two.
+ *
+ * @returns null, or the error code for which the archive was left as it is
+ * @throws StoreError
+ */
+export async function convertArchive(
+  { context, statements }: Pick<PruningModules, "context" | "statements">,
+  range: ArchiveRange,
+): Promise<string | null> {
+  const encoded = await statements.archive(range.first, range.last);
+  if (encoded === null) return null;
+  const stored = readArchive(encoded);
+  if (stored.kind !== "accept") return stored.code;
+
+  const reduced = withoutNeighbours(context, stored.value);
+  if (reduced.kind !== "accept") return reduced.code;
+  if (reduced.value !== stored.value) await statements.keep(range, encodeArchive(reduced.value));
+  return null;
 }
 
 /**
@@ -128,7 +179,7 @@ async function stateToBeginWith(modules: ChainModules, lowest: Height): Promise<
 
 /**
  * Returns all of the household's keys. It may have had another key and name at the time, and the membership
- * history links those to the current ones.
+ * history links those to the current ones. It also tells the household from an earlier one of the same name.
  */
 export async function ownKeys(
   { context, store, enrolled }: ChainModules & Pick<PruningModules, "enrolled">,
@@ -136,7 +187,7 @@ export async function ownKeys(
   head: LedgerState,
 ): Promise<ReadonlySet<MemberId>> {
   let book = openStreetHistory(context.genesis, opening, context.epochs);
-  for await (const { entry } of changesBetween(store, opening.height, head.height))
+  for await (const { entry } of changesBetween(store, height(0), head.height))
     book = withRosterHistoryEntry(book, entry);
   return new Set([enrolled.id, ...keysOf(book, enrolled.id), ...keysOf(book, enrolled.name)]);
 }
@@ -151,11 +202,11 @@ async function writeArchive(
   last: Height,
   keys: ReadonlySet<MemberId>,
 ): Promise<CertifiedState> {
-  const { store, statements } = modules;
+  const { context, store, statements } = modules;
 
   const inclusionProofs: Uint8Array[] = [];
   const differences = new Map<Height, BlockDifferences>();
-  const finalBlocks = new FinalBlocks(modules.context);
+  const finalBlocks = new FinalBlocks(context);
   let place: ChainPlace = opening;
   for (let bytes = 0; place.height < last && bytes < FULL_ARCHIVE_BYTES; ) {
     const next = await inclusionProofAbove(modules, place, keys);
@@ -180,13 +231,14 @@ async function writeArchive(
     state: encodeState(end),
   });
   const closing = await certified(state);
-  const archive = {
+  const archive = withoutNeighbours(context, {
     keys,
     opening: opening.height === 0 ? null : await certified(opening),
     inclusionProofs,
     closing,
     differences,
-  };
+  });
+  if (archive.kind !== "accept") throw damagedBy(state.height, archive);
   const range = {
     first: opening.height + 1,
     last: state.height,
@@ -194,7 +246,7 @@ async function writeArchive(
     to: state.nextInterval,
   };
 
-  await statements.keep(range, encodeArchive(archive));
+  await statements.keep(range, encodeArchive(archive.value));
   return closing;
 }
 

@@ -8,6 +8,7 @@
 
 import { readBlock } from "../../core/ledger/blocks/block.ts";
 import { type CertifiedState, proveState } from "../../core/ledger/chain/certifiedState.ts";
+import { isReduced } from "../../core/ledger/chain/reducedState.ts";
 import { readArchive } from "../../core/ledger/reports/archive.ts";
 import {
   contextOfNext,
@@ -113,9 +114,9 @@ async function inStatements({ context, statements }: RewindModules, running: Int
   const range = (await statements.ranges()).find(({ from, to }) => from <= running && running < to);
   const encoded = range === undefined ? null : await statements.archive(range.first);
   const archive = encoded === null ? null : readArchive(encoded);
-  if (archive?.kind !== "accept")
+  if (archive?.kind !== "accept" || (archive.value.opening && isReduced(archive.value.opening.block)))
     throw new ServiceError("REWIND_NO_STATE", {
-      why: "the blocks from before the clock jumped were pruned, and no statement covers them",
+      why: "the blocks from before the clock jumped were pruned, and no statement archive has a whole state of that time",
     });
   const { opening } = archive.value;
   if (opening === null) return { state: genesisState(context), certified: null };

@@ -8,7 +8,7 @@ export const deWhoReads: typeof enWhoReads = {
     `so lange, wie die Gemeinschaft festgelegt hat, meist ${short} oder ${long} Tage`,
   gatewaysTitle: "Das Gateway jedes Nachbarn",
   gateways: (days) =>
-    `Es speichert Ihre Energie je Intervall, Ihre Käufe und Verkäufe und Ihren Kontostand ${days}. Alle paar Tage bleibt ein Eintrag dauerhaft gespeichert. Diese Daten zeigen, wann Sie zu Hause sind. Wer es darauf anlegt, kann sie dort auslesen und aufbewahren.`,
+    `Es speichert Ihre Energie je Intervall, Ihre Käufe und Verkäufe und Ihren Kontostand ${days}. Diese Daten zeigen, wann Sie zu Hause sind. Wer es darauf anlegt, kann sie dort auslesen und aufbewahren.`,
   screensTitle: "Die Bildschirme Ihrer Nachbarn",
   screens:
     "Sie zeigen nur den Handel mit Ihnen und die Summen der Gemeinschaft. Bei nur zwei Haushalten verraten die Summen Ihre Werte.",

@@ -7,7 +7,7 @@ export const enWhoReads = {
     `for as long as the street has chosen, usually ${short} or ${long} days`,
   gatewaysTitle: "Every neighbour’s gateway",
   gateways: (days: string) =>
-    `It stores your energy for each interval, your trades and your balance ${days}. One entry every few days stays permanently. This data shows when you are at home. A neighbour who wants to can read it there, and keep it.`,
+    `It stores your energy for each interval, your trades and your balance ${days}. This data shows when you are at home. A neighbour who wants to can read it there, and keep it.`,
   screensTitle: "Your neighbours’ screens",
   screens:
     "They show only their trades with you, and the street’s totals. In a street of two homes, the totals reveal your figures.",

@@ -1,13 +1,14 @@
-/** A gateway that has moved out says so, and prunes by the clock because it receives no further blocks. */
+/** A gateway that receives no further blocks prunes by the clock, whether it has moved out or its street stands still. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
+import { isReduced } from "../../../agent/core/ledger/chain/reducedState.ts";
 import { openArchive } from "../../../agent/core/ledger/reports/archive.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import { DAY_MS } from "../../../agent/core/units.ts";
-import { presentAfterMove } from "../../../agent/services/duties/departure.ts";
 import { KEEPER_CHECK_MS } from "../../../agent/services/duties/ledgerKeeper.ts";
+import { pruningTime } from "../../../agent/services/duties/pruningTime.ts";
 import { memoryClockNotes } from "../../support/fakes/memoryClockNotes.ts";
 import { memoryStatements } from "../../support/fakes/memoryStatements.ts";
 import { signTransaction } from "../../support/ledger/chainBuilder.ts";
@@ -18,19 +19,24 @@ import { enrolmentOf, MemoryStreet } from "../../support/streets/memoryStreet.ts
 const idOf = (name) => enrolledMember(enrolmentOf(name).body);
 const ENERGIES = { dep1: [700, 200], dep4: [0, 300] };
 
-/** dep4 has been removed from a street that keeps 60 days. Only dep4 and the cut-off member dep3 still run. */
-async function afterMove() {
-  const notes = { dep3: memoryClockNotes(), dep4: memoryClockNotes() };
+/** Returns a street without a named treasurer that keeps 60 days, after three intervals. */
+async function runningStreet(gateways) {
+  const notes = Object.fromEntries([1, 2, 3, 4, 5].map((number) => [`dep${number}`, memoryClockNotes()]));
   const street = new MemoryStreet({
-    gateways: 4,
+    gateways,
     policiesFrom: (from) => [signPolicy(testPolicy(from, { to: laterInterval(from, 9_000), keepDays: 60 }))],
     moreModules: (name) => ({ clockNotes: notes[name] }),
   });
-  for (const name of ["dep3", "dep4"]) street.gateway(name).storeDisk.statements = memoryStatements();
+  for (const { storeDisk } of street.gateways) storeDisk.statements = memoryStatements();
   // A restart builds the gateway's modules again, now with the archive.
   for (const { name } of street.gateways) await street.restart(name);
   await street.pass(3, ENERGIES);
+  return Object.assign(street, { confirmTime: (name) => notes[name].noteTrusted(street.clock.nowMs()) });
+}
 
+/** dep4 has been removed. Only dep4 and the cut-off member dep3 still run. */
+async function afterMove() {
+  const street = await runningStreet(4);
   const content = { kind: "roster", change: { kind: "revoke", member: idOf("dep4") } };
   const signed = signTransaction(street.context, { signer: GRID_ADMIN, sequence: 1, content });
   await street.gateway("dep1").agent.governance.take(signed, "taken");
@@ -48,7 +54,7 @@ async function basesAfter(street, days, names = ["dep4"]) {
   return names.map((name) => street.gateway(name).storeDisk.base ?? 0);
 }
 
-test("it is told that it has left, and keeps only its statements and the last block after 60 days", async () => {
+test("it is told that it has left, and keeps only its own part of the blocks and states after 60 days", async () => {
   const street = await afterMove();
   const { agent, storeDisk } = street.gateway("dep4");
   const { notices, ledger } = await agent.status();
@@ -58,14 +64,67 @@ test("it is told that it has left, and keeps only its statements and the last bl
   );
 
   // No outage is long enough to need a confirmation of the clock.
-  for (const days of [20, 20, 19]) assert.equal(await basesAfter(street, days, ["dep3", "dep4"]), [0, 0]);
-  assert.equal(await basesAfter(street, 1, ["dep3", "dep4"]), [0, ledger.height]);
+  for (const days of [20, 20, 19]) assert.equal(await basesAfter(street, days), [0]);
+  assert.equal(await basesAfter(street, 1), [ledger.height]);
 
   const archive = openArchive(street.context, await storeDisk.statements.archive(1));
   assert.is(archive.value.closing.height, ledger.height);
+  for (const { members, money } of [archive.value.closing, headStateOf(storeDisk)])
+    assert.equal([[...members.keys()], [...money.accounts.keys()]], [[idOf("dep4")], [idOf("dep4")]]);
+  assert.ok(isReduced(storeDisk.blocks.at(-1).block));
+  const { votes, held } = street.gateway("dep4").voteDisk;
+  assert.equal([votes.length > 0, votes.some(({ basis }) => basis !== null), held], [true, false, null]);
+
+  // The gateway still starts from that state.
   assert.equal(await basesAfter(street, 1), [ledger.height]);
   assert.equal(street.gateway("dep4").faults, []);
   await street.stop();
+});
+
+test("a gateway that was unplugged before its removal keeps only the newest block, once its clock is confirmed", async () => {
+  const street = await runningStreet(4);
+  await street.stop();
+  const { storeDisk } = street.gateway("dep4");
+  const newest = storeDisk.blocks.at(-1);
+  const { state } = storeDisk;
+  assert.equal(await basesAfter(street, 500), [0]);
+
+  await street.confirmTime("dep4");
+  assert.equal(await basesAfter(street, 0), [newest.height]);
+  assert.equal([storeDisk.blocks.filter(Boolean), storeDisk.state], [[newest], state]);
+  await street.stop();
+});
+
+test("a street that stood still for longer than its retention resumes, and two gateways have every block", async () => {
+  const street = await runningStreet(5);
+  // dep5 falls behind, so it needs a block that the ordinary homes will have pruned.
+  await street.gateway("dep5").stop();
+  await street.pass(3, ENERGIES);
+  await street.stop();
+  const blocks = street.gateway("dep1").storeDisk.blocks.slice();
+  const bases = () => street.gateways.map(({ storeDisk }) => storeDisk.base ?? 0);
+
+  // Each gateway first runs alone.
+  street.clock.leapTo(street.clock.nowMs() + 61 * DAY_MS);
+  for (const { name } of street.gateways) {
+    await street.confirmTime(name);
+    await street.restart(name);
+    await street.clock.advance(KEEPER_CHECK_MS + 1_000);
+    await street.gateway(name).stop();
+  }
+  const behind = street.gateway("dep5").storeDisk.blocks.length;
+  assert.equal(bases(), [0, 0, blocks.length, blocks.length, behind]);
+
+  // The three ordinary homes and one other are the quorum.
+  const quorum = ["dep3", "dep4", "dep5", "dep1"];
+  for (const name of quorum) await street.restart(name);
+  await street.clock.advance(2 * KEEPER_CHECK_MS);
+  await street.stop();
+  for (const name of quorum) {
+    const { storeDisk, faults } = street.gateway(name);
+    assert.equal([storeDisk.blocks.length > blocks.length, faults], [true, []], name);
+  }
+  assert.equal(street.gateway("dep1").storeDisk.blocks.slice(0, blocks.length), blocks);
 });
 
 test("a clock that has jumped ahead deletes nothing, whether the gateway was running or not", async () => {
@@ -77,23 +136,22 @@ test("a clock that has jumped ahead deletes nothing, whether the gateway was run
   await street.stop();
 });
 
-test("the clock counts only after a move, and once a home that stays has the accounts", async () => {
+test("the clock does not count on a gateway that has the accounts, until a home that stays has them", async () => {
   const street = await afterMove();
   const head = headStateOf(street.gateway("dep4").storeDisk);
   await street.stop();
-  const prunes = ({ self = "dep4", treasurer, ...more }) => {
+  const prunes = ({ self = "dep4", treasurer, points, ...more }) => {
     const modules = { context: street.context, clock: street.clock, enrolled: { id: idOf(self) }, ...more };
     const removed = [...head.roster.removed, idOf("dep2")];
-    const state = { ...head, roster: { ...head.roster, removed } };
-    return (
-      presentAfterMove(modules, { ...state, treasurer: treasurer && { gateway: idOf(treasurer) } }) !== null
-    );
+    const state = { ...head, roster: { ...head.roster, removed, points } };
+    return pruningTime(modules, { ...state, treasurer: treasurer && { gateway: idOf(treasurer) } }) !== null;
   };
   const withBills = { leastKeptDays: () => 800 };
 
   const cases = [
     [{}, true],
-    [{ self: "dep3" }, false],
+    [{ self: "dep3" }, true],
+    [{ points: [{ gateway: idOf("dep4") }] }, false],
     [{ treasurer: "dep4" }, false],
     [{ keepsCommunity: () => true }, false],
     [withBills, false],

@@ -15,7 +15,9 @@ import { BILL_FILE_NAME } from "../../../agent/config/policy/billFileName.ts";
 import { leastKeptDaysIn } from "../../../agent/config/stored/leastKeptDays.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { encodeBlock, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
-import { encodeArchive, openArchive } from "../../../agent/core/ledger/reports/archive.ts";
+import { proveState } from "../../../agent/core/ledger/chain/certifiedState.ts";
+import { proveStoredState } from "../../../agent/core/ledger/chain/reducedState.ts";
+import { encodeArchive, openArchive, readArchive } from "../../../agent/core/ledger/reports/archive.ts";
 import type { InclusionProof } from "../../../agent/core/ledger/reports/inclusionProof.ts";
 import { encodeInclusionProof, inclusionProofOf } from "../../../agent/core/ledger/reports/inclusionProof.ts";
 import { encodeState } from "../../../agent/core/ledger/state/state.ts";
@@ -25,7 +27,7 @@ import { KEEPER_CHECK_MS, LedgerKeeper } from "../../../agent/services/duties/le
 import { LedgerAudit } from "../../../agent/services/ledger/ledgerAudit.ts";
 import type { Unaudited } from "../../../agent/services/ledger/ledgerOpening.ts";
 import { openChain } from "../../../agent/services/ledger/ledgerOpening.ts";
-import { pruneOldest, storedHeader } from "../../../agent/services/ledger/pruning.ts";
+import { pruneNewest, pruneOldest, storedHeader } from "../../../agent/services/ledger/pruning.ts";
 import { fetchBackfill } from "../../../agent/services/network/backfill.ts";
 import { startAgent } from "../../../agent/services/startAgent.ts";
 import { failsWith } from "../../support/base/failure.ts";
@@ -190,6 +192,12 @@ function withOtherBody(at: number) {
   return disk;
 }
 
+pruning("leaves a state that no peer would accept as a snapshot", async () => {
+  const { closing } = readArchive(await pruned.statements.archive(1)).value;
+  assert.is(outcomeOf(proveStoredState(context, closing, closing.state)), "accept");
+  assert.is(outcomeOf(proveState(context, closing, closing.state)), "reject STATE_DIFFERS");
+});
+
 pruning("keeps no statement of a damaged block", async () => {
   const { detail } = await failsWith(() => pruneOldest(modulesOf(withOtherBody(9)), head), "LEDGER_DAMAGED");
   assert.equal([detail.height, detail.reason], [9, "BODY_OTHER"]);
@@ -236,6 +244,13 @@ pruning(
   async () => {
     const street = await streetWith(whole);
     const gateway = street.gateway("dep5");
+    // An earlier release has left a shorter archive with a whole state.
+    const { statements } = gateway.storeDisk;
+    const short = { first: 1, last: 255, from: 0, to: 0 };
+    const closing = { ...whole.blocks[255]!, state: whole.snapshots![1]!.state };
+    const old = encodeArchive({ ...readArchive(await pruned.statements.archive(1)).value, closing });
+    await statements.keep(short, old);
+    await statements.keep({ ...short, last: 254 }, Uint8Array.of(0));
     let isProved = false;
     const agent = await startAgent({
       ...gateway.power.modules,
@@ -243,11 +258,12 @@ pruning(
       isUpdateProved: async () => isProved,
     });
     await street.clock.advance(3 * KEEPER_CHECK_MS);
-    assert.is((await agent.view.status()).ledger.base, 0);
+    assert.equal([(await agent.view.status()).ledger.base, await statements.archive(1, 255)], [0, old]);
     isProved = true;
     await street.clock.advance(3 * KEEPER_CHECK_MS);
     const status = await agent.view.status();
     assert.equal([status.ledger.base, status.room?.heldDays, status.room?.keptDays], [512, 60, 60]);
+    assert.equal(await statements.archive(1, 255), await pruned.statements.archive(1));
     assert.match(statusText(status, false), /disk +954 MiB free, enough for .+ years/);
     street.gateway("dep1").agent = agent.view;
     const viaAgent = await asked(
@@ -269,10 +285,12 @@ commands("the household's statement is unchanged, for any period and across a ne
     assert.equal(await statementOf(pruned, ...period), await statementOf(whole, ...period));
 });
 
-commands("after a move, the statement is unchanged although only the last block is left", async () => {
+commands("after a move, the statement is unchanged although only the last header is left", async () => {
   const disk = withArchives(whole);
   const present = intervalIndex(head.nextInterval + 60 * 24);
   while ((await pruneOldest(modulesOf(disk), head, present)) !== null);
+  await pruneNewest(modulesOf(disk), head, present);
+  assert.equal([...headStateOf(disk).members.keys()], [enrolled.id]);
 
   assert.is(await memoryStore(disk).blockAbove(height(0)), AGED_BLOCKS);
   assert.equal(await statementOf(disk), await statementOf(whole));
@@ -339,13 +357,19 @@ commands("verify proves the statements, and finds a line that was changed or lef
   const ninth = readBlock(whole.blocks[8]!.block);
   if (opened.kind !== "accept" || ninth.kind !== "accept") return assert.unreachable();
   const { keys, inclusionProofs, closing } = opened.value;
-  const archiveOf = (others: readonly InclusionProof[]) =>
+  const stored = readArchive(sound).value;
+  const archiveOf = (others: readonly InclusionProof[], state = closing) =>
     encodeArchive({
       keys,
       opening: null,
       inclusionProofs: others.map(encodeInclusionProof),
-      closing: { ...whole.blocks[255]!, state: encodeState(closing) },
+      closing: { ...stored.closing, state: encodeState(state) },
     });
+  const withAccounts = (accounts) => ({
+    ...closing,
+    money: { ...closing.money, accounts: new Map(accounts) },
+  });
+  const richer = [...closing.money.accounts].map(([account, amount]) => [account, amount + 1n]);
   const changed = {
     ...inclusionProofs[9]!,
     block: { ...inclusionProofs[9]!.block, header: ninth.value.header },
@@ -353,10 +377,12 @@ commands("verify proves the statements, and finds a line that was changed or lef
   for (const [reason, archive] of [
     ["VOLUME_UNPROVEN", archiveOf(inclusionProofs.with(8, changed))],
     ["VOLUME_UNBALANCED", archiveOf(inclusionProofs.with(8, inclusionProofOf(ninth.value, new Set())))],
+    ["STATE_DIFFERS", archiveOf(inclusionProofs, withAccounts(richer))],
+    ["STATE_DIFFERS", archiveOf(inclusionProofs, withAccounts([]))],
     ["BLOCK_WRONG_PARENT", archiveOf(inclusionProofs.toSpliced(8, 1))],
     ["BLOCK_WRONG_HASH", archiveOf(inclusionProofs.slice(0, -1))],
     ["VOLUME_MISNAMED", (await pruned.statements.archive(257))!],
-    ["VOLUME_NEWER", encode([3])],
+    ["VOLUME_NEWER", encode([4])],
   ] as const) {
     const disk = withArchives(pruned);
     await disk.statements.keep(span!, archive);

@@ -10,7 +10,8 @@ export function memoryStatements(): ArchiveStore {
     );
   return {
     ranges: async () => sorted().map(({ span }) => span),
-    archive: async (first) => sorted().find(({ span }) => span.first === first)?.volume ?? null,
+    archive: async (first, last) =>
+      sorted().find(({ span }) => span.first === first && span.last === (last ?? span.last))?.volume ?? null,
     keep: async (span, volume) => void kept.set(`${span.first}-${span.last}`, { span, volume }),
     sizeBytes: async () => sorted().reduce((sum, { volume }) => sum + volume.length, 0),
   };

@@ -173,6 +173,14 @@ export function memoryStore(disk: StoreDisk = emptyStoreDisk()): LedgerStore {
       if (state !== null) keepSnapshot({ height: at, blockHash: first.blockHash, state });
       if (at > base()) disk.base = at;
     },
+    async replaceOnlyBlock(block, state) {
+      check();
+      if (block.height !== base() || block.height !== disk.blocks.length)
+        throw new StoreError("STORE_NOT_NEXT", { height: block.height });
+      disk.blocks[block.height - 1] = block;
+      disk.state = state;
+      keepSnapshot({ height: block.height, blockHash: block.blockHash, state });
+    },
     async prepend({ blocks, snapshot, changes }) {
       check();
       if (blocks.at(-1)?.height !== base()) return;

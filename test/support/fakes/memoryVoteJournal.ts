@@ -1,5 +1,6 @@
 /** A vote journal whose disk is an object. Opening it again on the same object restores its content. */
 import { JournalError } from "../../../agent/adapters/journal/journalError.ts";
+import { withoutBlocksBelow } from "../../../agent/adapters/journal/voteJournalState.ts";
 import {
   checkOwnVote,
   type HeldWithCommit,
@@ -95,6 +96,10 @@ export function memoryVoteJournal(disk: VoteJournalDisk = emptyVoteJournalDisk()
       disk.votes = [];
       disk.held = null;
       disk.starts = forgiven ?? disk.starts;
+    },
+    async forgetBlocksBelow(height) {
+      const { votes, held } = withoutBlocksBelow(disk, height);
+      Object.assign(disk, { votes, held });
     },
     async abstain(abstention) {
       check();

@@ -33,6 +33,7 @@ export function wrappedStore(store: LedgerStore, changes: Partial<LedgerStore>):
     adopt: (block, state, changes) => store.adopt(block, state, changes),
     blockAbove: (at) => store.blockAbove(at),
     dropBelow: (at, state) => store.dropBelow(at, state),
+    replaceOnlyBlock: (block, state) => store.replaceOnlyBlock(block, state),
     prepend: (past) => store.prepend(past),
     sizeBytes: () => store.sizeBytes(),
     markVerified: (upTo) => store.markVerified(upTo),

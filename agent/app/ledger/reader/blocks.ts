@@ -1,7 +1,8 @@
 /** Reads blocks in order of height, and finds them by interval. */
 
 import { type Block, type BlockHeader, readBlock } from "../../../core/ledger/blocks/block.ts";
-import { headerBytes, readHeader } from "../../../core/ledger/blocks/header.ts";
+import { readHeader } from "../../../core/ledger/blocks/header.ts";
+import { isReduced, upToBody } from "../../../core/ledger/chain/reducedState.ts";
 import { height } from "../../../core/units.ts";
 import { firstBlockReaching, storedBlocks } from "../../../history/storedBlocks.ts";
 import type { StoredBlock } from "../../../ports/ledgerStore.ts";
@@ -112,7 +113,7 @@ async function decoded(source: BlockSource, stored: StoredBlock): Promise<ReadBl
   throw source.unreadable?.(stored.height) ?? damagedLedgerError(stored.height, read.code);
 }
 
-/** A rewind to a state from the statement archives leaves only the header of the ledger's first block. */
+/** The ledger's first block has no body after a rewind to a statement archive, and on a former member's gateway. */
 function isHeaderOnly({ block }: StoredBlock): boolean {
-  return headerBytes(block)?.length === block.length - 1;
+  return upToBody(block).length === block.length || isReduced(block);
 }

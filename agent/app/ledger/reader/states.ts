@@ -2,7 +2,8 @@
 
 import { LruCache } from "../../../base/lruCache.ts";
 import { equalBytes } from "../../../core/bytes.ts";
-import { type CertifiedState, proveState } from "../../../core/ledger/chain/certifiedState.ts";
+import type { CertifiedState } from "../../../core/ledger/chain/certifiedState.ts";
+import { proveStoredState } from "../../../core/ledger/chain/reducedState.ts";
 import { isSnapshotHeight, snapshotBelow } from "../../../core/ledger/chain/snapshotPlan.ts";
 import { genesisState, type LedgerContext } from "../../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../../core/ledger/state/state.ts";
@@ -142,7 +143,7 @@ async function verifyState(
   const known = cache.get(at);
   if (known !== undefined && equalBytes(known.encoded, encoded)) return accept(known.state);
   const stored = await source.block(height(at));
-  const proven = stored && proveState(context, stored, encoded);
+  const proven = stored && proveStoredState(context, stored, encoded);
   if (proven?.kind === "accept") cache.set(at, { encoded, state: proven.value });
   return proven;
 }

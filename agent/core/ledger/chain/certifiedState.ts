@@ -65,11 +65,13 @@ export function validateLink(
  *
  * @param context must have the voters of the block
  * @param encoded the state after the block
+ * @param hasRoot tests whether the state root covers the state
  */
 export function proveState(
   context: LedgerContext,
   entry: ChainEntry,
   encoded: Uint8Array,
+  hasRoot = (state: LedgerState, root: Hash) => stateRoot(state) === root,
 ): Verdict<LedgerState, CertifiedStateRefusal> {
   const place = validateLink(context, null, entry);
   if (place.kind !== "accept") return place;
@@ -79,7 +81,7 @@ export function proveState(
   if (read.kind !== "accept") return reject("STATE_DIFFERS", read.code);
   const state = read.value;
   const isOfBlock = state.height === entry.height && state.head === entry.blockHash;
-  if (!isOfBlock || stateRoot(state) !== header.value.header.stateRoot) return reject("STATE_DIFFERS");
+  if (!isOfBlock || !hasRoot(state, header.value.header.stateRoot)) return reject("STATE_DIFFERS");
   const certified = validateDecided(context, state, entry.certificate);
   return certified.kind === "accept" ? accept(state) : certified;
 }

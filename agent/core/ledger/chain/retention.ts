@@ -1,13 +1,12 @@
 /**
- * Decides which blocks are old enough to prune, and estimates how long the free disk space will last. Age is
- * counted from the head in both intervals and blocks, so a burst of intervals closed by a wrong clock prunes
- * nothing.
+ * Decides which blocks are old enough to prune, and estimates how long the free disk space will last. The ledger
+ * counts age from the head in both intervals and blocks, so a burst of intervals closed by a wrong clock adds little.
  *
- * @source docs/concepts/data-retention.md, "What is kept"
+ * @source docs/concepts/data-retention.md, "The age of a block"
  */
 
 import { keptDays } from "../../market/policy.ts";
-import { DAY_MS } from "../../units.ts";
+import { DAY_MS, type IntervalIndex } from "../../units.ts";
 import type { BlockHeader } from "../blocks/block.ts";
 import type { LedgerState } from "../state/state.ts";
 
@@ -55,18 +54,21 @@ export function keptDaysAt(head: LedgerState, { leastKeptDays }: Retention): num
 }
 
 /**
- * Returns true if a block is older than the retention period, counted both in intervals and in blocks.
+ * Returns true if a block is older than the retention period, by the ledger or by the clock.
  *
  * @param head the state after the newest block
+ * @param present the clock's interval, or null if the clock does not count
  */
 export function isExpired(
   { to, height }: BlockHeader,
   head: LedgerState,
   intervalMs: number,
   retention: Retention,
+  present: IntervalIndex | null,
 ): boolean {
   const { agePerBlock = AGE_PER_BLOCK } = retention;
-  const age = Math.min(head.nextInterval - to - 1, (head.height - height) * agePerBlock);
+  const byLedger = Math.min(head.nextInterval - to - 1, (head.height - height) * agePerBlock);
+  const age = Math.max(byLedger, present === null ? 0 : present - to - 1);
   return daysOf(age, intervalMs) >= keptDaysAt(head, retention);
 }
 

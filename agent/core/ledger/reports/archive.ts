@@ -5,8 +5,9 @@
  *
  *     [format, keys, opening or null for the genesis, inclusion proofs, closing, differences]
  *
- * Only format 2 has the last field. It lists the household's differences of the final settlement by height. They
- * are not in the blocks, so nothing proves them.
+ * The last field lists the household's differences of the final settlement by height, and is left out if there are
+ * none. They are not in the blocks, so nothing proves them. The states are whole in formats 1 and 2, and may be
+ * reduced in format 3.
  *
  * @source docs/concepts/data-retention.md, "Statement archives"
  */
@@ -21,12 +22,12 @@ import { height, microCoins } from "../../units.ts";
 import type { Verdict } from "../../verdict.ts";
 import { accept, ignore, reject } from "../../verdict.ts";
 import { blockHash } from "../blocks/block.ts";
-import { headerBytes } from "../blocks/header.ts";
 import type { CertifiedState, CertifiedStateRefusal } from "../chain/certifiedState.ts";
-import { cborCertifiedState, certifiedStateDecoder, proveState } from "../chain/certifiedState.ts";
+import { cborCertifiedState, certifiedStateDecoder } from "../chain/certifiedState.ts";
+import { isReduced, proveStoredState, reduceState, upToBody } from "../chain/reducedState.ts";
 import { SNAPSHOT_EVERY } from "../chain/snapshotPlan.ts";
 import type { LedgerContext } from "../state/context.ts";
-import { genesisState } from "../state/context.ts";
+import { contextAt, genesisState } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
 import { MAX_STATE_BYTES } from "../state/state.ts";
 import type { BlockDifferences, FinalBlock } from "./difference.ts";
@@ -37,7 +38,7 @@ import { changeOf, statementLines } from "./statementLine.ts";
 import type { StreetHistory } from "./streetHistory.ts";
 import { withBlock, withState } from "./streetHistory.ts";
 
-/** An archive as it is stored. Only the headers of the opening and closing blocks are kept. */
+/** An archive as it is stored. The opening and closing blocks have no bodies. */
 export type Archive = {
   readonly keys: ReadonlySet<MemberId>;
   /** The state before the first block, or null for the genesis. */
@@ -47,7 +48,10 @@ export type Archive = {
   readonly differences?: ReadonlyMap<Height, BlockDifferences>;
 };
 
-/** An archive whose opening and closing states are verified, and whose headers link one to the other. */
+/**
+ * An archive whose opening and closing states are verified, and whose headers link one to the other. The states may
+ * have the balances and registers of `keys` alone.
+ */
 export type OpenedArchive = {
   readonly keys: ReadonlySet<MemberId>;
   readonly opening: LedgerState;
@@ -68,19 +72,35 @@ export const FULL_ARCHIVE_BYTES = 2_097_152;
 /** The maximum size of an encoded archive. */
 export const MAX_ARCHIVE_BYTES =
   FULL_ARCHIVE_BYTES + MAX_DIFFERENCES_BYTES + 2 * (MAX_INCLUSION_PROOF_BYTES + MAX_STATE_BYTES);
-const FORMATS = { plain: 1, withDifferences: 2 } as const;
+const FORMATS = { plain: 1, withDifferences: 2, reduced: 3 } as const;
 
 /** Encodes an archive. */
 export function encodeArchive({ keys, opening, inclusionProofs, closing, differences }: Archive): Uint8Array {
   const byHeight = [...(differences ?? [])].map(([at, final]) => [at, cborDifferences(final)]);
+  const whole = byHeight.length === 0 ? FORMATS.plain : FORMATS.withDifferences;
   return encode([
-    byHeight.length === 0 ? FORMATS.plain : FORMATS.withDifferences,
+    [opening, closing].some((end) => end && isReduced(end.block)) ? FORMATS.reduced : whole,
     [...keys].sort().map(memberIdBytes),
     opening && cborEnd(opening),
     inclusionProofs,
     cborEnd(closing),
     ...(byHeight.length === 0 ? [] : [byHeight]),
   ]);
+}
+
+/** Returns the archive without the neighbours' data in its two states, or the same object if it has none to remove. */
+export function withoutNeighbours(
+  context: LedgerContext,
+  archive: Archive,
+): Verdict<Archive, ArchiveRefusal> {
+  const { keys } = archive;
+  const opening = archive.opening === null ? accept(null) : reducedEnd(context, archive.opening, keys);
+  const closing = reducedEnd(context, archive.closing, keys);
+  if (opening.kind !== "accept") return opening;
+  if (closing.kind !== "accept") return closing;
+
+  const isSame = opening.value === archive.opening && closing.value === archive.closing;
+  return accept(isSame ? archive : { ...archive, opening: opening.value, closing: closing.value });
 }
 
 /** Decodes a stored archive without verifying it. */
@@ -99,7 +119,7 @@ export function openArchive(
   if (decoded.kind !== "accept") return decoded;
   const archive = decoded.value;
   const prove = (end: CertifiedState | null) =>
-    end === null ? accept(genesisState(context)) : proveState(context, end, end.state);
+    end === null ? accept(genesisState(context)) : proveStoredState(context, end, end.state);
   const opening = prove(archive.opening);
   const closing = prove(archive.closing);
   if (opening.kind !== "accept") return opening;
@@ -153,20 +173,35 @@ export function householdBalance({ money }: LedgerState, keys: ReadonlySet<Membe
   return microCoins([...keys].reduce((sum, key) => sum + balanceOf(money, key), 0n));
 }
 
+function reducedEnd(
+  context: LedgerContext,
+  end: CertifiedState,
+  keys: ReadonlySet<MemberId>,
+): Verdict<CertifiedState, ArchiveRefusal> {
+  if (isReduced(end.block)) return accept(end);
+  const whole = proveStoredState(context, end, end.state);
+  if (whole.kind !== "accept") return whole;
+  return accept(hasNoNeighbours(context, whole.value, keys) ? end : reduceState(end, whole.value, keys));
+}
+
 /**
- * Encodes a certified state with its block truncated after the header. One byte of CBOR framing precedes the
- * header.
+ * Returns true for a site's only voter, and for a home that has always been alone. Their states stay whole, because a
+ * rewind can start from one.
  */
+function hasNoNeighbours(context: LedgerContext, state: LedgerState, keys: ReadonlySet<MemberId>): boolean {
+  const { members } = contextAt(context, state, state.height).roster;
+  const others = members.filter(({ id }) => !keys.has(id));
+  const isSite = (state.roster.points ?? []).length > 0;
+  return isSite ? !others.some(({ isVoter }) => isVoter) : others.length + state.roster.removed.length === 0;
+}
+
 function cborEnd(end: CertifiedState): Cbor {
-  return cborCertifiedState({
-    ...end,
-    block: end.block.subarray(0, 1 + (headerBytes(end.block)?.length ?? 0)),
-  });
+  return cborCertifiedState(isReduced(end.block) ? end : { ...end, block: upToBody(end.block) });
 }
 
 /** Returns null if the archive has a newer format. */
 function archiveDecoder(value: unknown): Archive | null {
-  if (Array.isArray(value) && count()(value[0]) > FORMATS.withDifferences) return null;
+  if (Array.isArray(value) && count()(value[0]) > FORMATS.reduced) return null;
   const [, keys, opening, inclusionProofs, closing, differences] = extensibleTuple(
     5,
     oneOf(Object.values(FORMATS)),

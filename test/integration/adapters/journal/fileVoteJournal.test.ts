@@ -205,4 +205,33 @@ test(
   }),
 );
 
+test("erases the blocks of pruned heights, but keeps the last votes and the block of an undecided height", () =>
+  withTemporaryDirectory(async (directory) => {
+    const path = join(directory, "votes.journal");
+    const names = ["the seventh block", "the eighth block"];
+    const inFile = async () => {
+      const bytes = await readFile(path);
+      return names.map((name) => bytes.includes(name));
+    };
+    const last = ownCommit(8, 0, names[1]);
+    await use(path, async (journal) => {
+      for (const vote of [ownCommit(7, 0, names[0]), ownProposal(8, names[1]), last])
+        await journal.append(vote, JOURNAL_VOTERS);
+      await journal.forgetBlocksBelow(7);
+    });
+    assert.equal(await inFile(), [true, true]);
+
+    await use(path, (journal) => journal.forgetBlocksBelow(8));
+    assert.equal(await inFile(), [false, true]);
+
+    await use(path, (journal) => journal.forgetBlocksBelow(9));
+    assert.equal(await inFile(), [false, false]);
+    await use(path, async (journal) => {
+      const { ino } = await stat(path);
+      await journal.forgetBlocksBelow(10);
+      assert.equal([journal.votes().at(-1), (await stat(path)).ino], [{ ...last, basis: null }, ino]);
+      await failsWith(() => journal.append(ownCommit(8, 0, "another"), JOURNAL_VOTERS), "JOURNAL_SEQUENCE");
+    });
+  }));
+
 test.run();

@@ -1,7 +1,7 @@
 /** Tests the ledger's tail file. A copy of an open ledger stands for what a killed process leaves. */
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { cp, mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -131,5 +131,29 @@ test("stores little more than the changes of a large state", () => {
   assert.equal(withDelta(before, delta), after);
   assert.ok(joinBytes(...delta).length < 2_000);
 });
+
+test(
+  "is erased with the pruned blocks and the earlier states, so that no file of an open ledger has them",
+  withFiveBlocks(async ({ store, directory }) => {
+    // Random bytes are not compressed.
+    const secrets = Array.from({ length: 4 }, () => randomBytes(200));
+    const found = async () => {
+      const files = await Promise.all(
+        (await readdir(directory)).map((name) => readFile(join(directory, name))),
+      );
+      return secrets.map((secret) => files.some((file) => file.includes(secret)));
+    };
+    await store.commit({ ...storedBlock(6), block: secrets[0] }, secrets[1]);
+    await store.markVerified();
+    await store.dropBelow(height(2), stateAfter(2));
+    await store.commit({ ...storedBlock(7), block: secrets[2] }, secrets[3]);
+    assert.equal((await found()).slice(0, 3), [true, true, true]);
+
+    await store.dropBelow(height(7), secrets[3]);
+    assert.equal(await found(), [false, false, true, true]);
+    await store.replaceOnlyBlock(storedBlock(7), stateAfter(7));
+    assert.equal(await found(), [false, false, false, false]);
+  }),
+);
 
 test.run();

@@ -1,8 +1,9 @@
 /** Tests ledgers that are moved aside: their names, how many are kept, and what remains when space is needed. */
-import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, utimes, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { dataDisk } from "../../../../agent/adapters/store/dataDisk.ts";
 import {
   deleteOldMovedAside,
   emptyMovedAside,
@@ -71,6 +72,22 @@ test("deletes the content of quarantined ledgers when space is needed, and keeps
     assert.is((await ledgersMovedAside(directory)).length, 1);
     assert.is(await readFile(join(directory, "000005.ldb"), "utf8"), "in use");
     assert.is(await emptyMovedAside(directory), 0);
+  }));
+
+test("erases only the damaged copies that are older than a time", () =>
+  withTemporaryDirectory(async (parent) => {
+    const journal = join(parent, "votes.journal.damaged");
+    await writeFile(journal, "votes");
+    await utimes(journal, new Date(NOW_MS), new Date(NOW_MS));
+    for (const atMs of [NOW_MS, NOW_MS + 60_000])
+      await quarantineLedger(await ledgerIn(parent, "blocks"), atMs);
+    const filesAfter = async (beforeMs) => {
+      await dataDisk(parent).eraseDamagedBefore(beforeMs);
+      return (await readdir(parent, { recursive: true })).filter((name) => /ldb|journal/.test(name)).sort();
+    };
+
+    assert.is((await filesAfter(NOW_MS - 1_000)).length, 3);
+    assert.equal(await filesAfter(NOW_MS + 30_000), ["ledger.damaged-20261126T104920Z/000005.ldb"]);
   }));
 
 test.run();
