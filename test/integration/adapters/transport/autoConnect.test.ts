@@ -105,6 +105,18 @@ test("a home that has moved out knows the secret, but is not let in", () =>
     assert.not(former.logger.events.some(({ event }) => event === "peer_connected"));
   }));
 
+test("a home that has moved out does not find a home that knows of the removal", () =>
+  withMeetingStreet(async ({ home }) => {
+    const anna = await home(1, [2], { streetSecret: () => null });
+    anna.skip(TCP_FIRST_MS);
+    await until("the home listens for its missing neighbour", () => anna.status()?.isFindable === true);
+
+    const former = await home(3, [1]);
+    former.skip(2 * TCP_FIRST_MS);
+    await until("the former member has searched", () => former.status()?.failures.length === 1);
+    assert.is(former.status()?.failures[0]?.reason, "not-found");
+  }));
+
 test("homes that reach each other over TCP never start the DHT", () =>
   withMeetingStreet(async ({ home }) => {
     const address = `/ip4/127.0.0.1/tcp/${(await freePorts(1))[0]}`;
