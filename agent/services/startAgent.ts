@@ -122,6 +122,7 @@ async function finishStart(core: CoreServices, closers: Closers): Promise<Ledger
   const { audit, ledger, store } = core;
   const keeper = new LedgerKeeper(core);
   closers.push(async () => keeper.stop());
+  keeper.onPruned(() => void core.changes.forgetPruned());
   await keeper.start();
   core.progress?.note("interfaces");
   await store.noteStarted(core.onFault);
