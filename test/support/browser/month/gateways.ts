@@ -67,7 +67,7 @@ export function withMonth<Gateway extends MonthGateway>(
 }
 
 /** Fills in the form of the owner's first visit. */
-export function setPassword(tab: Tab, { ownerCode }: MonthGateway): Promise<void> {
+export function setPassword(tab: Tab, { ownerCode }: Pick<MonthGateway, "ownerCode">): Promise<void> {
   return tab.does(
     ["Owner code", ownerCode],
     ["Password", PASSWORD],
