@@ -15,9 +15,9 @@ export const de: typeof en = {
     newCode: "Neuen Sicherungscode verwenden. Frühere Dateien behalten ihren Code.",
     make: "Sicherung erstellen",
     code: "Sicherungscode",
-    codeOnSheet: "Die Datei lässt sich nur mit diesem Code öffnen. Er steht auf dem Übergabeblatt.",
+    codeOnSheet: "Die Datei lässt sich nur mit diesem Code öffnen. Er wird mit dem Übergabeblatt gedruckt.",
     checkSheet:
-      "Die Datei lässt sich nur mit diesem Code öffnen. Schreiben Sie ihn auf Ihr Übergabeblatt, falls er dort fehlt.",
+      "Die Datei lässt sich nur mit diesem Code öffnen. Notieren Sie ihn, falls auf Ihrem Blatt mit dem Sicherungscode ein anderer steht.",
     full: "Diese Sicherung enthält auch das Kontobuch und die Konten. Das Herunterladen kann deshalb einige Minuten dauern.",
     download: "Sicherung herunterladen",
     done: "Das Gateway hat die ganze Sicherung gesendet. Bewahren Sie die Datei getrennt von ihrem Code auf.",

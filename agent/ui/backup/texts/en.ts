@@ -13,8 +13,9 @@ export const en = {
     newCode: "Use a new backup code. Earlier files keep their code.",
     make: "Make a backup",
     code: "Backup code",
-    codeOnSheet: "The file opens only with this code. The handover sheet prints it.",
-    checkSheet: "The file opens only with this code. Write it on your handover sheet if it is not there.",
+    codeOnSheet: "The file opens only with this code. It is printed with the handover sheet.",
+    checkSheet:
+      "The file opens only with this code. Write it down if your sheet with the backup code has another.",
     full: "This backup also contains the ledger and the accounts, so the download can take several minutes.",
     download: "Download the backup",
     done: "The gateway has sent the whole backup. Keep the file apart from its code.",
