@@ -199,7 +199,14 @@ export const ROWS: readonly Row[] = [
   {
     rule: "cli-imports",
     from: /^agent\/cli\//,
-    may: [/^agent\/(cli|demo\/street)\//, /^firmware-config\/(?!main\.ts$)/, APP, NODE, NPM],
+    may: [
+      /^agent\/(cli|demo\/street)\//,
+      /^agent\/base\/http(Request|sAddress)\.ts$/,
+      /^firmware-config\/(?!main\.ts$)/,
+      APP,
+      NODE,
+      NPM,
+    ],
     mayTypes: [CONTRACTS],
   },
   {
