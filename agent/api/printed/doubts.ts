@@ -47,9 +47,9 @@ const doubt = time.extend({
     .describe("What edso proposes to add to the bill. A credit is negative. Null if there is no proposal."),
   factor: z.number().optional().describe("For a wrong scale, the counted energy divided by the true one."),
   times: z
-    .array(time)
+    .array(time.extend({ meter: z.string().describe("The key of a home or metering point, and its meter.") }))
     .optional()
-    .describe("The exact times, for a cause that can become known after its time was billed."),
+    .describe("The exact times of each meter, for a cause that can become known after its time was billed."),
 });
 
 const openDoubt = doubt.extend({

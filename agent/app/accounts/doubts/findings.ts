@@ -6,10 +6,14 @@
  */
 
 import type { DoubtCause } from "../../../api/printed/doubts.ts";
+import { groupsOf } from "../../../base/groupsOf.ts";
 import type { Part } from "../bills/runParts.ts";
 
 /** The intervals `[from, to)`. */
 export type Span = { readonly from: number; readonly to: number };
+
+/** A time in which one meter gave a reason for doubt. Another meter can give the same reason for the same time. */
+export type MeterTime = Span & { readonly meter: string };
 
 /** Amounts are in micro-coins, and are positive for a charge. Null means that a figure is not known. */
 export type Finding = Span & {
@@ -21,7 +25,7 @@ export type Finding = Span & {
   readonly proposed: bigint | null;
   readonly factor?: number | undefined;
   /** Set if the cause can become known after its time was billed, so that the bill must record what it covers. */
-  readonly times?: readonly Span[] | undefined;
+  readonly times?: readonly MeterTime[] | undefined;
 };
 
 /** The sums of the findings of each part. */
@@ -86,6 +90,12 @@ function sumOf(one: Finding, other: Finding): Finding {
     wh: total("wh"),
     stake: total("stake"),
     proposed: total("proposed"),
-    times: other.times && merged([...(one.times ?? []), ...other.times]),
+    times: other.times && mergedByMeter([...(one.times ?? []), ...other.times]),
   };
+}
+
+function mergedByMeter(times: readonly MeterTime[]): readonly MeterTime[] {
+  return groupsOf(times, ({ meter }) => meter).flatMap((own) =>
+    merged(own).map((span) => ({ ...span, meter: own[0].meter })),
+  );
 }

@@ -93,6 +93,6 @@ function doubtOf({ account, settings, from: billFrom }: Part, finding: Finding, 
     id: hashOf(Buffer.from(JSON.stringify([billFrom, ...Object.values(shown)]))).slice(0, ID_CHARACTERS),
     ...shown,
     ...(factor !== undefined && { factor }),
-    ...(times && { times: times.map(inMs) }),
+    ...(times && { times: times.map((time) => ({ ...inMs(time), meter: time.meter })) }),
   };
 }

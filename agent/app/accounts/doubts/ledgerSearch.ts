@@ -1,6 +1,6 @@
 /** What the search for doubts in the ledger of a street or a site works with. */
 
-import type { DoubtCause } from "../../../api/printed/doubts.ts";
+import type { Doubt, DoubtCause } from "../../../api/printed/doubts.ts";
 import { conversionsOf, converted } from "../../../config/policy/datedSettings.ts";
 import type { FinalBlock } from "../../../core/ledger/reports/difference.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
@@ -19,7 +19,7 @@ import type { LedgerStates } from "../../ledger/reader/states.ts";
 import { RECENT_MS } from "../bills/issuedSeries.ts";
 import type { BillSource, Drafts, RunBill } from "../bills/planRun.ts";
 import { type Part, without } from "../bills/runParts.ts";
-import { type Findings, isWithin, merged, overlapsOf, type Span } from "./findings.ts";
+import { type Findings, isWithin, type MeterTime, merged, overlapsOf, type Span } from "./findings.ts";
 
 /** A household or a metering point, with all keys that it has had. */
 export type Owner = {
@@ -105,10 +105,16 @@ export function ownerOf({ owners }: LedgerSearch, member: MemberId): Owner | und
   return owners.find(({ keys }) => keys.has(member));
 }
 
+/** Returns the names that a bill can record for an owner's meter, one for each key. Without a number, it is the whole owner. */
+export function meterNames({ keys }: Owner, meter?: number): readonly string[] {
+  return [...keys].map((key) => (meter === undefined ? key : `${key}/${meter}`));
+}
+
 /**
  * Divides the time of a cause among the new bills. A time that was billed before the cause became known goes to the
  * account's next bill, unless a bill has stated it since.
  *
+ * @param names those of the meter that has caused it, which may be a neighbour's
  * @param isSale given if the cause concerns only sales or only purchases
  */
 export async function unstatedTimes(
@@ -116,8 +122,10 @@ export async function unstatedTimes(
   owner: Owner,
   cause: DoubtCause,
   span: Span,
+  names: readonly string[],
   isSale?: boolean,
-): Promise<readonly (Span & { readonly part: Part })[]> {
+): Promise<readonly (MeterTime & { readonly part: Part })[]> {
+  const [meter = ""] = names;
   const found = [];
   for (const { account, ...stay } of owner.staysIn(span)) {
     const own = search.scopes.filter(({ part }) => part.account === account);
@@ -128,11 +136,14 @@ export async function unstatedTimes(
     const stated = (await statedIn(search, account, cause, stay.from)).flatMap(({ doubt, times }) =>
       isSale === undefined || isSale === (doubt.isSale ?? false) ? times : [],
     );
-    const open = without(asPeriod(stay), stated);
+    const open = without(
+      asPeriod(stay),
+      stated.filter((time) => names.includes(time.meter)),
+    );
 
     for (const scope of own) {
       const times = scope === next ? [...recent.filter(({ to }) => to <= next.from), scope] : [scope];
-      found.push(...overlapsOf(open, times).map((time) => ({ ...time, part: scope.part })));
+      found.push(...overlapsOf(open, times).map((time) => ({ ...time, meter, part: scope.part })));
     }
   }
   return found;
@@ -141,8 +152,10 @@ export async function unstatedTimes(
 /** Returns the doubts with a cause that an account's recent bills after an interval state, with their exact times. */
 export async function statedIn(search: LedgerSearch, account: string, cause: DoubtCause, after: number) {
   const { issued, genesis } = search.source;
-  const spanOf = ({ fromMs, toMs }: Readonly<Record<"fromMs" | "toMs", number>>) =>
-    asPeriod({ from: fromMs / genesis.intervalMs, to: toMs / genesis.intervalMs });
+  const spanOf = ({ fromMs, toMs, meter }: NonNullable<Doubt["times"]>[number]) => ({
+    ...asPeriod({ from: fromMs / genesis.intervalMs, to: toMs / genesis.intervalMs }),
+    meter,
+  });
 
   const bills = await Promise.all(recentBills(search, account, after).map(issued.load));
   return bills.flatMap((bill) =>

@@ -13,12 +13,13 @@ import { type MismatchPeriod, PPM, periodKey } from "../../../core/metering/mism
 import { firstOfDate } from "../../../input/calendar.ts";
 import { type Part, without } from "../bills/runParts.ts";
 import { limitedEnergyIn } from "../lateEntries.ts";
-import { addFinding, type Finding, isWithin, type Span, UNKNOWN_SIZE } from "./findings.ts";
+import { addFinding, type Finding, isWithin, type MeterTime, type Span, UNKNOWN_SIZE } from "./findings.ts";
 import {
   asPeriod,
   blocksIn,
   inCurrencyOf,
   type LedgerSearch,
+  meterNames,
   type Owner,
   ownerOf,
   supplierCharge,
@@ -90,11 +91,12 @@ async function findInPeriods(
     const spans = without(spanOf(period), wholeMetersFirst.slice(0, at).filter(isSameCounter).map(spanOf));
 
     const isExport = directionOf(period);
+    const names = meterNames(owner, period.meter);
 
     for (const span of spans)
-      for (const { part, ...unstated } of await unstatedTimes(search, owner, cause, span, isExport))
-        for (const time of without(asPeriod(unstated), adjustedTimes(search, part)))
-          for (const finding of await findingsOf(search, owner, period, time, part))
+      for (const { part, meter, ...open } of await unstatedTimes(search, owner, cause, span, names, isExport))
+        for (const time of without(asPeriod(open), adjustedTimes(search, part)))
+          for (const finding of await findingsOf(search, owner, period, { ...time, meter }, part))
             addFinding(search.findings, part, finding);
 
     // On a site, the main meter shows such energy as a metering difference.
@@ -103,7 +105,11 @@ async function findInPeriods(
       const counted = await countedIn(search, owner, period, time);
       return { counters: wrongCounters(period, counted), until: counted.until };
     };
-    await findNeighbourTrades(search, owner, spans, meterIn, { isCertain: cause !== "direction", isExport });
+    await findNeighbourTrades(search, owner, spans, meterIn, {
+      isCertain: cause !== "direction",
+      isExport,
+      names,
+    });
   }
 }
 
@@ -128,7 +134,7 @@ async function findingsOf(
   search: LedgerSearch,
   owner: Owner,
   period: MismatchPeriod,
-  time: Span,
+  time: MeterTime,
   part: Part,
 ): Promise<readonly Finding[]> {
   const cause = causeOf(period);
@@ -160,8 +166,8 @@ function wrongCounters(
 ): readonly WrongCounter[] {
   const [importWh, exportWh] = counted.wh;
   const counters = [
-    { isExport: false, ownWh: importWh, realWh: exportWh },
-    { isExport: true, ownWh: exportWh, realWh: importWh },
+    { isExport: false, ownWh: importWh, realWh: exportWh, homeWh: counted.billedWh[0] },
+    { isExport: true, ownWh: exportWh, realWh: importWh, homeWh: counted.billedWh[1] },
   ];
   if (counted.isBehindGridMeter || importWh + exportWh === 0n) return [];
   if (cause !== "scale") return counters;

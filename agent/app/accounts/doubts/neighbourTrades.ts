@@ -20,8 +20,10 @@ import {
   unstatedTimes,
 } from "./ledgerSearch.ts";
 
-/** What one counter has counted in some time, and what has really flowed. */
-export type WrongCounter = { readonly isExport: boolean; readonly ownWh: bigint; readonly realWh: bigint };
+/** What one counter has counted in some time, what has really flowed, and what its home was billed in that direction. */
+export type WrongCounter = { readonly isExport: boolean } & Readonly<
+  Record<"ownWh" | "realWh" | "homeWh", bigint>
+>;
 
 /** `until` is the interval by which the ledger has all readings of the time. */
 export type WrongMeter = { readonly counters: readonly WrongCounter[]; readonly until: number };
@@ -30,18 +32,24 @@ export type WrongMeter = { readonly counters: readonly WrongCounter[]; readonly 
 type Traded = { withHomeWh: bigint; charged: bigint; withSupplierWh: bigint };
 
 /** `isCertain` is false if only the meter's power may have been wrong. `isExport` is given for a single counter. */
+type Reported = {
+  readonly names: readonly string[];
+  readonly isCertain: boolean;
+  readonly isExport: boolean | undefined;
+};
+
 export async function findNeighbourTrades(
   search: LedgerSearch,
   home: Owner,
   spans: readonly Span[],
   meterIn: (time: Span) => Promise<WrongMeter>,
-  { isCertain, isExport }: { readonly isCertain: boolean; readonly isExport: boolean | undefined },
+  { names, isCertain, isExport }: Reported,
 ): Promise<void> {
   const isSale = isExport === undefined ? undefined : !isExport;
   const open = [];
   for (const neighbour of search.owners.filter((owner) => owner !== home))
     for (const span of spans)
-      for (const time of await unstatedTimes(search, neighbour, "neighbour-meter", span, isSale))
+      for (const time of await unstatedTimes(search, neighbour, "neighbour-meter", span, names, isSale))
         open.push({
           ...time,
           keys: neighbour.keys,
@@ -59,10 +67,10 @@ export async function findNeighbourTrades(
         for (const line of finalLines(block, one.keys).filter(({ interval }) => isWithin(one, interval)))
           addLine(line.given === 0n ? one.purchases : one.sales, line, home);
 
-    for (const { part, from, to, purchases, sales } of neighbours)
+    for (const { part, from, to, meter, purchases, sales } of neighbours)
       for (const counter of counters) {
         const { wh, stake } = changeOfTrades(search, part, counter, counter.isExport ? purchases : sales);
-        const known = { from, to, times: [{ from, to }], isSale: !counter.isExport, wh, stake };
+        const known = { from, to, times: [{ from, to, meter }], isSale: !counter.isExport, wh, stake };
         const proposed = isCertain ? stake : 0n;
         if (wh !== 0n) addFinding(search.findings, part, { ...known, cause: "neighbour-meter", proposed });
       }
@@ -87,12 +95,15 @@ function addLine(byInterval: Map<number, Traded>, line: StatementLine, home: Own
 function changeOfTrades(
   search: LedgerSearch,
   part: Part,
-  { isExport, ownWh, realWh }: WrongCounter,
+  { isExport, ownWh, realWh, homeWh }: WrongCounter,
   byInterval: ReadonlyMap<number, Traded>,
 ): Readonly<Record<"wh" | "stake", bigint>> {
+  // The trades also contain the energy of the home's other meters, which stays.
+  const wholeWh = greatest(ownWh, homeWh);
+
   const changes = [...byInterval].flatMap(([from, { withHomeWh, charged, withSupplierWh }]) => {
     if (withHomeWh <= 0n || ownWh <= 0n) return [];
-    const wh = least((withHomeWh * (realWh - ownWh)) / ownWh, greatest(withSupplierWh, 0n));
+    const wh = least((withHomeWh * (realWh - ownWh)) / wholeWh, greatest(withSupplierWh, 0n));
     const alone = supplierCharge(search, { from, to: from + 1 }, withHomeWh, !isExport) ?? charged;
     return { wh, stake: inCurrencyOf(search, part, ((charged - alone) * wh) / withHomeWh, from) };
   });

@@ -18,6 +18,7 @@ import {
   asPeriod,
   inCurrencyOf,
   type LedgerSearch,
+  meterNames,
   type Owner,
   policyIn,
   statedIn,
@@ -78,11 +79,12 @@ export async function findUnsettledGaps(
   settled: SettledRuns,
   since: number,
 ): Promise<void> {
+  const names = meterNames(settled.owner);
   for (const gap of unsettledGaps(search, settled).filter(({ to }) => to > since)) {
     if (isPaidToOwnSupplier(search, gap)) continue;
     const total = netImportIn(settled, gap);
 
-    for (const { part, ...time } of await unstatedTimes(search, settled.owner, "unsettled-gap", gap)) {
+    for (const { part, ...time } of await unstatedTimes(search, settled.owner, "unsettled-gap", gap, names)) {
       const wh = total === null ? null : (total * BigInt(time.to - time.from)) / BigInt(gap.to - gap.from);
       const isSale = wh !== null && wh < 0n;
       const stake = wh === null ? null : supplierCharge(search, time, isSale ? -wh : wh, isSale, part);
@@ -109,14 +111,16 @@ async function findSettledSince(
 ): Promise<void> {
   const lengthOf = (spans: readonly Span[]) => totalOf(spans, ({ from, to }) => BigInt(to - from));
   const accounts = new Set(owner.staysIn(ALL_TIME).map(({ account }) => account));
+  const names = meterNames(owner);
   const since = Math.max(oldest, merged(runs)[0]?.from ?? Infinity);
   const lastOf = ({ figures }: Bill) => figures.toMs / search.source.genesis.intervalMs - 1;
 
   for (const account of accounts) {
     for (const { bill, doubt, times } of await statedIn(search, account, "unsettled-gap", since)) {
       const decided = BigInt(doubt.cents) * microCoinsPerCent(bill.style);
-      for (const span of overlapsOf(times, runs))
-        for (const { part, ...time } of await unstatedTimes(search, owner, "settled-gap", span)) {
+      const own = times.filter(({ meter }) => names.includes(meter));
+      for (const span of overlapsOf(own, runs))
+        for (const { part, ...time } of await unstatedTimes(search, owner, "settled-gap", span, names)) {
           const stake = inCurrencyOf(
             search,
             part,

@@ -127,6 +127,34 @@ test("a counter that is reported after the other one was billed gets its own dou
     );
   }));
 
+test("a second generator that is reported after the first one was billed gets its own doubts", () =>
+  withTemporaryDirectory(async (directory) => {
+    const blocks = dayWith({ exported: 80 }, 100);
+    blocks[1].late[0].signed.reading.content.meters = [0, 1].map((meter) => {
+      return { meter, resolutionMilliWh: 1, start: [0n], end: [40_000n] };
+    });
+    const open = async (...meters) => {
+      const mismatches = meters.map((meter) => ({ ...reportOf("exportWh", 4), meter, role: "generation" }));
+      const periods = periodsToReport(mismatches, [], { nowMs: day(3) * DAY_MS, intervalMs: DAY_MS });
+      await keepMismatches(directory, [[OAK, ...periods]]);
+      return streetAccounting(await inventedStreet(directory, { blocks, head: { policies: [{ policy }] } }));
+    };
+    const bill = async (period, ...meters) => {
+      const order = { period, corrects: false };
+      const { doubts } = (await (await open(...meters)).planBills(order)).preview;
+      if (doubts.length > 0)
+        await (
+          await planDecision(await open(...meters), { order, amount: "accept", isAlways: false })
+        ).commit();
+      await (await (await open(...meters)).planBills(order)).commit();
+      return doubts.map(({ cause, wh }) => `${cause} ${wh}`);
+    };
+
+    assert.is((await bill(days(1, 2), 0))[0], "scale 30000");
+    assert.equal(await bill(days(2, 3), 0, 1), ["scale 30000", "neighbour-meter 30000"]);
+    assert.equal(await bill(days(3, 4), 0, 1), []);
+  }));
+
 const BOTH = [reportOf("importWh", 4), reportOf("exportWh", 4, 0)];
 const OF_RELEASE_0_5_0 = [0, 1].map((from) => {
   return { point: null, meter: 0, role: "grid", cause: "scale", factorPpm: 4_000_000, ...days(from, 2) };
