@@ -23,11 +23,15 @@ const MOST_INTERVALS_AFTER = 100;
 /** A catch-up reading is signed only after a block, so the outboxes must be empty for several intervals. */
 const QUIET_INTERVALS = 3;
 
+/** The doubts that an outage of more than 35 days may cause. */
+const GAP_CAUSES = ["unsettled-gap", "long-gap"];
+
 /** What a run leaves behind. The maps are by home. */
 export type Outcome = {
   /** The issued bills, in the order of time. */
   readonly bills: ReadonlyMap<string, readonly Bill[]>;
   readonly totals: ReadonlyMap<string, Totals>;
+  /** The true energy, without the times that the home's bills list as an unsettled gap. */
   readonly trueFlows: ReadonlyMap<string, Flow>;
   /** Agents that ended with an error, refused commands, and chains that differ. */
   readonly faults: readonly string[];
@@ -51,7 +55,7 @@ class StreetRun {
   readonly #switchedOff = new Set<string>();
   /** The last register of the old meter of each swap that is not reported yet. */
   readonly #unreported = new Map<Incident & { kind: "meter-swap" }, number>();
-  readonly #trueFlows = new Map<string, Flow>();
+  readonly #flows: (Flow & { readonly home: string; readonly interval: number })[] = [];
   readonly #bills: Bill[] = [];
   readonly #faults: string[] = [];
   #billedDays = 0;
@@ -116,12 +120,22 @@ class StreetRun {
   #flow(home: string, interval: number): Flow {
     const wanted = flowOf(this.#plan, home, interval);
     const flow = this.#plan.obeysOrders ? this.#curtailed(wanted, home, interval) : wanted;
-    const { generatedWh = 0, consumedWh = 0 } = this.#trueFlows.get(home) ?? {};
-    this.#trueFlows.set(home, {
-      generatedWh: generatedWh + flow.generatedWh,
-      consumedWh: consumedWh + flow.consumedWh,
-    });
+    this.#flows.push({ ...flow, home, interval });
     return flow;
+  }
+
+  #undoubtedFlow(home: string, bills: readonly Bill[]): Flow {
+    const { firstInterval, intervalMs } = this.#trading.street.context.genesis;
+    const gaps = bills
+      .flatMap(({ doubts = [] }) => doubts)
+      .flatMap(({ cause, times = [] }) => (cause === "unsettled-gap" ? times : []));
+    const flows = this.#flows.filter((one) => {
+      const atMs = (firstInterval + one.interval) * intervalMs;
+      return one.home === home && !gaps.some(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs);
+    });
+
+    const total = (name: keyof Flow) => flows.reduce((sum, flow) => sum + flow[name], 0);
+    return { generatedWh: total("generatedWh"), consumedWh: total("consumedWh") };
   }
 
   #curtailed({ generatedWh, consumedWh }: Flow, home: string, interval: number): Flow {
@@ -282,7 +296,9 @@ class StreetRun {
     const dateOf = (days: number) => new Date(firstMs + days * DAY_MS).toISOString().slice(0, 10);
     try {
       const days = { from: dateOf(this.#billedDays), to: dateOf(day) };
-      this.#bills.push(...(await issueBills(street, this.#plan.treasurer, this.#directory, days)));
+      this.#bills.push(
+        ...(await issueBills(street, this.#plan.treasurer, this.#directory, days, GAP_CAUSES)),
+      );
       this.#billedDays = day;
     } catch (error) {
       this.#faults.push(`the bills until day ${day} were refused: ${inspect(error, { depth: 2 })}`);
@@ -298,10 +314,11 @@ class StreetRun {
       );
     const accountOf = (home: string) =>
       this.#bills.find(({ figures }) => figures.stays[0]?.point === home)?.account;
+    const billsOf = (home: string) => this.#bills.filter(({ account }) => account === accountOf(home));
     return {
-      bills: byHome((home) => this.#bills.filter(({ account }) => account === accountOf(home))),
+      bills: byHome(billsOf),
       totals: byHome((_, id) => members.get(id)!.totals),
-      trueFlows: this.#trueFlows,
+      trueFlows: byHome((home) => this.#undoubtedFlow(home, billsOf(home))),
       faults: [...new Set([...this.#faults, ...trading.faults()])],
       log: trading.log,
     };
