@@ -90,7 +90,7 @@ async function changesOf({ file }: Office) {
   return changes.map(({ kind, state }) => `${kind} ${state}`);
 }
 
-const PAYMENT = "admin payment --account dep1 --paid-in 5 --reason rent";
+const PAYMENT = "admin payment --account dep1 --paid-in 5";
 const SHOWN = /from protocol version \d to 6.*cannot be undone/s;
 
 for (const rules of [1, 2, 3, 4, 5])
