@@ -19,7 +19,7 @@ import { enrolmentOf, MemoryStreet } from "../../support/streets/memoryStreet.ts
 const idOf = (name) => enrolledMember(enrolmentOf(name).body);
 const ENERGIES = { dep1: [700, 200], dep4: [0, 300] };
 
-/** Returns a street without a named treasurer that keeps 60 days, after three intervals. */
+/** Returns a street without a named treasurer that keeps 60 days, after five intervals. */
 async function runningStreet(gateways) {
   const notes = Object.fromEntries([1, 2, 3, 4, 5].map((number) => [`dep${number}`, memoryClockNotes()]));
   const street = new MemoryStreet({
@@ -30,7 +30,7 @@ async function runningStreet(gateways) {
   for (const { storeDisk } of street.gateways) storeDisk.statements = memoryStatements();
   // A restart builds the gateway's modules again, now with the archive.
   for (const { name } of street.gateways) await street.restart(name);
-  await street.pass(3, ENERGIES);
+  await street.pass(5, ENERGIES);
   return Object.assign(street, { confirmTime: (name) => notes[name].noteTrusted(street.clock.nowMs()) });
 }
 
