@@ -107,7 +107,8 @@ for (const stage of ["a8c1630", "182f4be", "d3eecdd", "11be436", "version5", "0.
       const openLedger = async () => readerOf(await openStore(join(data, "ledger")), statements);
       const asked = async (...args: string[]) =>
         (await edso([...args, "--json", "--data", data], { verify, openLedger })).json();
-      const before = await asked("statement");
+      // A neighbour's open gap no longer makes the statement provisional, because it is older than any correction.
+      const { isProvisional: _, ...before } = await asked("statement");
 
       const context = await readGenesisFile(join(data, "genesis.cbor"), verify);
       const store = await openStore(join(data, "ledger"));
