@@ -17,7 +17,12 @@ test("measures the free space at every check, and the ledger's files only after 
     clock,
     ledger,
     enrolled: context.roster.members[0],
-    store: { base: 0, snapshotHeights: () => [], sizeBytes: async () => ++counts.files },
+    store: {
+      base: 0,
+      snapshotHeights: () => [],
+      changeAbove: async () => null,
+      sizeBytes: async () => ++counts.files,
+    },
     disk: { status: async () => ({ freeBytes: ++counts.space }) },
   } as never);
   await keeper.start();
