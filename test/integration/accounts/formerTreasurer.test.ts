@@ -142,6 +142,24 @@ test("an old backup is deleted, but a change that no revision has is not, also a
     await former.ok(DELETE);
   }));
 
+test("replaced accounts that no successor has taken over are deleted only if the loss is accepted", () =>
+  withFormer(async ({ former, successor, street, handOver, isAsked }) => {
+    const pass = async (line) => {
+      await line();
+      for (const _ of [1, 2, 3]) await street.nextBlock();
+    };
+    // The successor disregards the bills. Taking its accounts back then moves the only copy of them aside.
+    await pass(() => successor.ok(`${TAKE_OVER} --keep-own as grid-admin`));
+    await pass(() => successor.ok("street recipient 0001 --name Newer"));
+    await pass(() => former.ok(`${TAKE_OVER} --accept-loss as grid-admin`));
+    await pass(handOver);
+
+    assert.ok(filesWith(former.data, PERSONAL).some((path) => path.startsWith("accounts-replaced-")));
+    assert.equal([(await former.run(DELETE)).code, await isAsked()], ["TREASURER_UNPROVEN", true]);
+    await former.ok(`${DELETE} --accept-loss`);
+    assert.equal(filesWith(former.data, PERSONAL), []);
+  }));
+
 test("a former treasurer that has moved out cannot check the copy, and must accept that", () =>
   withFormer(async ({ former, successor, street, handOverUncopied }) => {
     await handOverUncopied();

@@ -16,7 +16,7 @@ import type { LocalPlan } from "../../plan.ts";
 import type { StreetAccounts } from "../street/streetAccounts.ts";
 import { gatewayText, standingOf, storedAccountsOf } from "../street/treasurer.ts";
 import { TreasuryError } from "../street/treasuryError.ts";
-import { isHandoverProven } from "./provenHandover.ts";
+import { unprovenAccounts } from "./provenHandover.ts";
 
 /** `doubts` has a sentence for each reason why something may be lost. */
 export type DeletionPreview = { readonly effects: readonly string[]; readonly doubts: readonly string[] };
@@ -85,8 +85,9 @@ async function doubtsOf(street: StreetAccounts, isCutOff: boolean): Promise<read
   const doubts: string[] = [];
   if (isCutOff && hasOwnRecords(stored.directory))
     doubts.push(msg`This gateway has left the street, so it cannot check that a neighbour holds a copy.`);
-  if (!(await isHandoverProven(street.ledger.source, stored))) {
-    const { lastBill, lastSepaFile } = await stored.numbers();
+  const unproven = await unprovenAccounts(street.ledger.source, stored);
+  if (unproven !== null) {
+    const { lastBill, lastSepaFile } = await unproven.numbers().catch(() => stored.numbers());
     doubts.push(
       msg`The ledger does not show that the treasurer has taken over everything from this gateway, which has ${lastBill} bills and ${lastSepaFile} SEPA files. Ask the treasurer whether anything is missing.`,
     );

@@ -8,13 +8,18 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readKnownRevisions } from "../../../config/stored/accountsFiles.ts";
-import { deleteAccountsFiles, hasOwnRecords, INCOMING } from "../../../config/stored/formerAccountsFiles.ts";
+import {
+  deleteAccountsFiles,
+  hasOwnRecords,
+  INCOMING,
+  replacedAccounts,
+} from "../../../config/stored/formerAccountsFiles.ts";
 import type { Hash } from "../../../core/hash.ts";
 import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
 import type { AccountsRevision } from "../../../core/ledger/state/treasurer.ts";
 import { readBlocks } from "../../ledger/reader/blocks.ts";
 import type { BlockSource } from "../../ledger/source.ts";
-import { digestOf, type StoredAccounts } from "./storedAccounts.ts";
+import { digestOf, StoredAccounts } from "./storedAccounts.ts";
 
 /** About 100 days of quarter hours. A small board reads them within a few minutes. */
 const MAX_SEARCHED_BLOCKS = 10_000;
@@ -32,16 +37,31 @@ export async function deleteHandedOver(
   stored: StoredAccounts,
   isStillFormer: () => boolean,
 ): Promise<boolean> {
-  if (!(await isHandoverProven(source, stored))) return false;
+  if ((await unprovenAccounts(source, stored)) !== null) return false;
   if (existsSync(join(stored.directory, INCOMING)) || !isStillFormer()) return false;
 
   await deleteAccountsFiles(stored.directory);
   return true;
 }
 
+/** Returns this gateway's present or replaced accounts if a part of them may exist nowhere else, and otherwise null. */
+export async function unprovenAccounts(
+  source: BlockSource,
+  stored: StoredAccounts,
+): Promise<StoredAccounts | null> {
+  if (!(await isHandoverProven(source, stored))) return stored;
+
+  for (const name of replacedAccounts(stored.directory)) {
+    const replaced = new StoredAccounts(join(stored.directory, name), stored.chainId);
+    // Accounts are often replaced because they are damaged.
+    if (!(await isHandoverProven(source, replaced).catch(() => false))) return replaced;
+  }
+  return null;
+}
+
 /** Returns true if the stored files are those of a revision, and each handover since has installed the newest copy. */
-export async function isHandoverProven(source: BlockSource, stored: StoredAccounts): Promise<boolean> {
-  // Without records of its own, the gateway has only replaced accounts, or the rest of an interrupted deletion.
+async function isHandoverProven(source: BlockSource, stored: StoredAccounts): Promise<boolean> {
+  // Without records, only settings or the rest of an interrupted deletion are left.
   if (!hasOwnRecords(stored.directory)) return true;
 
   const known = await readKnownRevisions(stored.directory);
