@@ -6,7 +6,7 @@ import { openArchive } from "../../../agent/core/ledger/reports/archive.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
-import { DAY_MS } from "../../../agent/core/units.ts";
+import { DAY_MS, HOUR_MS } from "../../../agent/core/units.ts";
 import { KEEPER_CHECK_MS } from "../../../agent/services/duties/ledgerKeeper.ts";
 import { pruningTime } from "../../../agent/services/duties/pruningTime.ts";
 import { memoryClockNotes } from "../../support/fakes/memoryClockNotes.ts";
@@ -20,10 +20,11 @@ const idOf = (name) => enrolledMember(enrolmentOf(name).body);
 const ENERGIES = { dep1: [700, 200], dep4: [0, 300] };
 
 /** Returns a street without a named treasurer that keeps 60 days, after five intervals. */
-async function runningStreet(gateways) {
+async function runningStreet(gateways, options = {}) {
   const notes = Object.fromEntries([1, 2, 3, 4, 5].map((number) => [`dep${number}`, memoryClockNotes()]));
   const street = new MemoryStreet({
     gateways,
+    ...options,
     policiesFrom: (from) => [signPolicy(testPolicy(from, { to: laterInterval(from, 9_000), keepDays: 60 }))],
     moreModules: (name) => ({ clockNotes: notes[name] }),
   });
@@ -96,7 +97,8 @@ test("a gateway that was unplugged before its removal keeps only the newest bloc
 });
 
 test("a street that stood still for longer than its retention resumes, and two gateways have every block", async () => {
-  const street = await runningStreet(5);
+  // Long intervals keep the catching up short.
+  const street = await runningStreet(5, { intervalMs: HOUR_MS });
   // dep5 falls behind, so it needs a block that the ordinary homes will have pruned.
   await street.gateway("dep5").stop();
   await street.pass(3, ENERGIES);
@@ -118,11 +120,13 @@ test("a street that stood still for longer than its retention resumes, and two g
   // The three ordinary homes and one other are the quorum.
   const quorum = ["dep3", "dep4", "dep5", "dep1"];
   for (const name of quorum) await street.restart(name);
-  await street.clock.advance(2 * KEEPER_CHECK_MS);
+  // The street first waits for the readings of the absent home.
+  const hasResumed = (name) => street.gateway(name).storeDisk.blocks.length > blocks.length;
+  for (let seconds = 0; seconds < 3_600 && !quorum.every(hasResumed); seconds += 1)
+    await street.clock.advance(1_000);
   await street.stop();
   for (const name of quorum) {
-    const { storeDisk, faults } = street.gateway(name);
-    assert.equal([storeDisk.blocks.length > blocks.length, faults], [true, []], name);
+    assert.equal([hasResumed(name), street.gateway(name).faults], [true, []], name);
   }
   assert.equal(street.gateway("dep1").storeDisk.blocks.slice(0, blocks.length), blocks);
 });
