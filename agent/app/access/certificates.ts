@@ -20,6 +20,7 @@ export type Certificate = {
 /** Enough for a key and a chain of four certificates with RSA keys of 4,096 bits. */
 export const MAX_PEM_BYTES = 16_384;
 const FILES = { gateway: "gateway.pem", owner: "certificate.pem" } as const;
+export const GATEWAY_CERTIFICATE_PATH = `${OWNER_DIRECTORY}/${FILES.gateway}`;
 /** The paths of both files in the data directory, which every backup contains. */
 export const CERTIFICATE_PATHS: readonly string[] = Object.values(FILES).map(
   (name) => `${OWNER_DIRECTORY}/${name}`,

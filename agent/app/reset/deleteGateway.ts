@@ -1,14 +1,16 @@
-/** Deletes a gateway's keys, its configuration and all of its stored data. */
+/** Deletes a gateway's keys, its configuration and all of its stored data, apart from its certificate for HTTPS. */
 
 import { existsSync } from "node:fs";
 import { readdir, rm } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import type { LocalApi } from "../../api/endpoints.ts";
 import { previousConfigPath } from "../../config/settings/configFile.ts";
+import { OWNER_DIRECTORY } from "../../config/stored/ownerFiles.ts";
 import { RESET_REQUEST_FILE } from "../../config/stored/resetRequestFile.ts";
 import { SEALED_KEY_FILE_NAME } from "../../config/stored/sealedKeyFileName.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { removeDurably, syncDirectory } from "../../files/durableFile.ts";
+import { GATEWAY_CERTIFICATE_PATH } from "../access/certificates.ts";
 import { KEYS_DIRECTORY } from "../backup/contents.ts";
 import type { LedgerReader } from "../dependencies.ts";
 import { AppError } from "../failures/appError.ts";
@@ -52,8 +54,9 @@ export async function deleteGateway(deletion: Deletion): Promise<void> {
     const found = (await readdir(dataDirectory)).filter(
       (entry) => ![...spared, RESET_REQUEST_FILE].includes(entry) && join(dataDirectory, entry) !== config,
     );
-    doomed = found.filter((entry) => MADE_BY_EDSO.test(entry)).sort();
-    await deletion.confirm?.(doomed, found.filter((entry) => !doomed.includes(entry)).sort());
+    const made = found.filter((entry) => MADE_BY_EDSO.test(entry));
+    doomed = await withoutCertificate(dataDirectory, made);
+    await deletion.confirm?.(doomed, found.filter((entry) => !made.includes(entry)).sort());
     await remove(dataDirectory, [KEYS_DIRECTORY]);
   } finally {
     await ledger?.close();
@@ -63,6 +66,18 @@ export async function deleteGateway(deletion: Deletion): Promise<void> {
   // A request that outlasted the configuration could delete the gateway that is set up next.
   await remove(dataDirectory, [RESET_REQUEST_FILE]);
   await removeDurably(config);
+}
+
+/** The gateway's own certificate stays, because the next household can check it only against the label. */
+async function withoutCertificate(dataDirectory: string, entries: readonly string[]): Promise<string[]> {
+  if (!existsSync(join(dataDirectory, GATEWAY_CERTIFICATE_PATH))) return entries.toSorted();
+
+  const owners = (await readdir(join(dataDirectory, OWNER_DIRECTORY))).map(
+    (name) => `${OWNER_DIRECTORY}/${name}`,
+  );
+  return [...entries, ...owners]
+    .filter((path) => ![OWNER_DIRECTORY, GATEWAY_CERTIFICATE_PATH].includes(path))
+    .sort();
 }
 
 /**
@@ -88,5 +103,6 @@ async function holdLedger({ dataDirectory, openLedger }: Deletion): Promise<Ledg
 
 async function remove(directory: string, entries: readonly string[]): Promise<void> {
   for (const entry of entries) await rm(join(directory, entry), { recursive: true, force: true });
-  await syncDirectory(directory);
+  for (const parent of new Set(entries.map((entry) => dirname(join(directory, entry)))))
+    await syncDirectory(parent);
 }

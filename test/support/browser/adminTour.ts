@@ -193,7 +193,7 @@ async function reset({ street, texts, t, open, shows }: Tour): Promise<void> {
   await shows(tab, texts.reset.final, "reset");
   await tab.press(texts.reset.submit);
   await shows(tab, texts.reset.done, "reset-done");
-  assert.equal((await readdir(street.path(MOVER))).sort(), ["claim-code", "page.json"]);
+  assert.equal((await readdir(street.path(MOVER))).sort(), ["claim-code", "owner", "page.json"]);
   await tab.press(texts.reset.setUp);
   // The wizard first asks for the time if the test machine has no time service.
   await tab.page.getByText(t.steps[0]!).or(tab.page.getByText(t.clock.title)).first().waitFor();

@@ -63,6 +63,22 @@ test("deletes all that edso made once the gateway's name is typed, and nothing e
   });
 });
 
+test("keeps the certificate whose fingerprint is on the label, and no other file of the owner", async () => {
+  await withGateway(async (data) => {
+    await mkdir(join(data, "owner"));
+    for (const name of ["gateway.pem", "certificate.pem", "choices.json"])
+      await writeFile(join(data, "owner", name), name);
+
+    const run = await edso(["reset", "--data", data, "--yes"], ABSENT);
+    assert.match(run.out, "kept, because edso did not create them: notes.txt\n");
+    assert.equal((await readdir(data, { recursive: true })).sort(), [
+      "notes.txt",
+      "owner",
+      "owner/gateway.pem",
+    ]);
+  });
+});
+
 for (const name of ["accounts", "community"])
   test(`warns before it asks whether to delete ${name}/`, async () => {
     await withGateway(async (data) => {
