@@ -12,7 +12,8 @@ const texts = translated({
     lead: "The next page is encrypted. The gateway has made its own certificate for that, so your browser does not know it yet.",
     steps: [
       "Select the button below.",
-      "In the warning, open the certificate. Compare its SHA-256 fingerprint with the one on your handover sheet, or on a new gateway’s label. If they differ, stop and ask your installer.",
+      "Open the certificate. Chrome shows it under the symbol beside the address, and other browsers in the warning’s details.",
+      "Compare its SHA-256 fingerprint with the one on your handover sheet, or on a new gateway’s label. If they differ, stop and ask your installer.",
       "Select “Advanced” or “Show Details”, and continue to the site.",
     ],
     link: "Continue with HTTPS",
@@ -23,7 +24,8 @@ const texts = translated({
     lead: "Die nächste Seite ist verschlüsselt. Das Gateway hat sein Zertifikat dafür selbst erstellt, daher kennt Ihr Browser es noch nicht.",
     steps: [
       "Wählen Sie die Schaltfläche unten.",
-      "Öffnen Sie in der Warnung das Zertifikat. Vergleichen Sie seinen SHA-256-Fingerabdruck mit dem auf Ihrem Übergabeblatt oder auf dem Etikett eines neuen Gateways. Weichen sie ab, brechen Sie ab und fragen Sie Ihren Installateur.",
+      "Öffnen Sie das Zertifikat. Chrome zeigt es unter dem Symbol neben der Adresse, andere Browser in den Details der Warnung.",
+      "Vergleichen Sie seinen SHA-256-Fingerabdruck mit dem auf Ihrem Übergabeblatt oder auf dem Etikett eines neuen Gateways. Weichen sie ab, brechen Sie ab und fragen Sie Ihren Installateur.",
       "Wählen Sie „Erweitert“ oder „Details einblenden“, und öffnen Sie die Website.",
     ],
     link: "Weiter mit HTTPS",
