@@ -57,7 +57,7 @@ export const deGateway: typeof enGateway = {
     backupCodeFirst:
       "Er öffnet die Sicherungen aus der Einrichtung. Mit Ihrem Passwort erhalten Sie einen neuen Code.",
     backupCodeOwn:
-      "Bewahren Sie dieses Blatt getrennt vom Übergabeblatt auf, und zeigen Sie es nicht Ihrem Installateur.",
+      "Bewahren Sie dieses Blatt getrennt vom Übergabeblatt auf, und zeigen Sie es nicht Ihrem Installateur. Behalten Sie auch einen früheren Code, denn frühere Sicherungen brauchen ihn.",
     keyFiles: { admin: "Der Admin-Schlüssel.", spare: "Der Ersatzschlüssel." },
     keysApart: "Die Passphrasen der Schlüsseldateien gehören nicht auf dieses Blatt.",
     fault: "Bei einer Störung",

@@ -53,7 +53,8 @@ export const enGateway = {
     backupCodeText: "It opens this gateway’s backups. Keep it apart from the files.",
     backupCodeFirst:
       "It opens the backups that were made during the setup. You get a new code with your password.",
-    backupCodeOwn: "Keep this sheet apart from the handover sheet, and do not show it to your installer.",
+    backupCodeOwn:
+      "Keep this sheet apart from the handover sheet, and do not show it to your installer. Keep an earlier code too, because earlier backups need it.",
     keyFiles: { admin: "The street’s admin key.", spare: "The street’s spare key." },
     keysApart: "Each key file has its own passphrase, which does not belong on this sheet.",
     fault: "If something is wrong",
