@@ -18,6 +18,8 @@ import { AGED_BLOCKS, agedStreet, withArchives } from "../../support/streets/age
 import { enrolmentOf, type MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const OPTIONS = { gateways: 6, newcomers: ["dep5", "dep6"], blocksBeforeSnapshot: null };
+/** The blocks count as young by the ledger, and a gateway with a community's accounts does not go by the clock. */
+const NO_AGEING = { keepsCommunity: () => true };
 const newStreet = () => agedStreet(OPTIONS);
 const idOf = (name: string) => enrolledMember(enrolmentOf(name).body);
 const admission = (name: string): Wish => ({
@@ -57,7 +59,7 @@ const lowestBlock = (street: MemoryStreet, name: string) =>
 
 test("a home has every block from its admission on, and none from before it", async () => {
   // The blocks count as young here, so that only the admission can stop a home from fetching them.
-  const young = agedStreet({ ...OPTIONS, moreModules: () => ({}) });
+  const young = agedStreet({ ...OPTIONS, moreModules: () => NO_AGEING });
   for (const name of ["dep4", "dep5", "dep6"]) young.gateway(name).storeDisk.statements = memoryStatements();
   const street = await started(["dep1", "dep2", "dep3"], ["dep4", "dep5", "dep6"], young);
   await street.clock.advance(16 * KEEPER_CHECK_MS);
@@ -76,7 +78,7 @@ test("a home has every block from its admission on, and none from before it", as
 });
 
 test("a home that could not fetch its own past later does not start from a newer snapshot", async () => {
-  const young = agedStreet({ ...OPTIONS, moreModules: () => ({}) });
+  const young = agedStreet({ ...OPTIONS, moreModules: () => NO_AGEING });
   young.gateway("dep5").space.freeBytes = PAST_FREE_BYTES - 1;
   const street = await started(["dep1", "dep2", "dep3"], ["dep5"], young);
   await street.clock.advance(KEEPER_CHECK_MS);
@@ -86,7 +88,7 @@ test("a home that could not fetch its own past later does not start from a newer
 });
 
 test("a home that has fetched the street from its first block also begins with its admission", async () => {
-  const young = agedStreet({ ...OPTIONS, moreModules: () => ({}) });
+  const young = agedStreet({ ...OPTIONS, moreModules: () => NO_AGEING });
   const street = await started(["dep1", "dep2", "dep3", "dep5"], [], young);
   await street.clock.advance(16 * KEEPER_CHECK_MS);
   await street.restart("dep5");
