@@ -104,6 +104,8 @@ export function agentView(modules: AgentViewModules): AgentView {
       const stored = await block(height);
       if (stored === null) return null;
       const read = readBlock(stored.block);
+      // Of the ledger's first block, only the header may be left.
+      if (read.kind !== "accept" && height === modules.store.base) return null;
       if (read.kind !== "accept") throw new ServiceError("LEDGER_DAMAGED", { height, reason: read.code });
       return intervalViews(read.value, ledger.next.roster);
     },
