@@ -52,7 +52,7 @@ export type KeeperModules = ChainModules &
     readonly statements?: ArchiveStore;
     readonly isUpdateProved?: () => Promise<boolean>;
     readonly isBehind: () => boolean;
-    readonly ledger: Pick<LedgerService, "state" | "next">;
+    readonly ledger: Pick<LedgerService, "state" | "next" | "reduceTo">;
     readonly peers: Pick<SyncPeers, "lacksNext">;
     readonly releases: Pick<Releases, "own">;
     readonly voteJournal: Pick<VoteJournal, "forgetBlocksBelow">;
@@ -194,7 +194,8 @@ export class LedgerKeeper {
 
     // A removed gateway may still have to vote until its removal is active.
     const hasLeft = hasMovedOut(state, enrolled.id) && !next.roster.byId.has(enrolled.id);
-    if (hasLeft) await pruneNewest(modules, state, present);
+    const reduced = hasLeft ? await pruneNewest(modules, state, present) : null;
+    if (reduced !== null) ledger.reduceTo(reduced);
 
     // The other files follow the ledger.
     if (lowest !== null) for (const listener of this.#listeners) listener();

@@ -101,6 +101,11 @@ export class LedgerService {
     return this.#unaudited;
   }
 
+  /** Takes the state that is left of a former member's pruned head, so that no view shows the whole one any longer. */
+  reduceTo(state: LedgerState): void {
+    this.#state = state;
+  }
+
   /**
    * Opens and checks the stored chain, so that nothing is built on damaged data.
    *

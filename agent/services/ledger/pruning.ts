@@ -98,25 +98,27 @@ export async function pruneOldest(
  * Removes the neighbours' data from the newest block and its state, once all older blocks are pruned. The ledger can
  * never continue afterwards, so call it only for a gateway that is no longer on the roster.
  *
+ * @returns what is left of the state, or null if nothing was removed
  * @throws ServiceError `LEDGER_DAMAGED`; StoreError
  */
 export async function pruneNewest(
   modules: PruningModules,
   head: LedgerState,
   present: IntervalIndex | null,
-): Promise<void> {
+): Promise<LedgerState | null> {
   const { context, store } = modules;
   // Every start compares the whole state with a recovery that names it.
-  if (head.height <= baseHeight(newestEpoch(context))) return;
-  if (store.base !== head.height || (await store.blockAbove(height(0))) !== head.height) return;
+  if (head.height <= baseHeight(newestEpoch(context))) return null;
+  if (store.base !== head.height || (await store.blockAbove(height(0))) !== head.height) return null;
 
   const stored = await storedBlock(store, head.height);
   const header = await storedHeader(store, head.height);
   if (isReduced(stored.block) || !isExpired(header, head, context.genesis.intervalMs, modules, present))
-    return;
+    return null;
 
   const { state, ...block } = reduceState(stored, head, await ownKeys(modules, head, head));
   await store.replaceOnlyBlock(block, state);
+  return provenSnapshot(modules, head.height);
 }
 
 /**
