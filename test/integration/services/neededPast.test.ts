@@ -199,6 +199,18 @@ test("after a handover the former deputy keeps its blocks, and a treasurer that 
   assert.equal(await needOf("dep6", later), { days: 800, isComplete: false });
 });
 
+test("a home that joined late keeps the blocks from before its admission if it has the accounts", async () => {
+  const baseWith = async (days: number) => {
+    const store = memoryStore(withArchives(whole));
+    const enrolled = { name: "dep5", id: idOf("dep5") };
+    const modules = { context, store, ledger, enrolled, statements: memoryStatements() };
+    await new NeededPast({ ...modules, leastKeptDays: () => days }).refresh();
+    return store.base;
+  };
+
+  assert.equal([await baseWith(800), await baseWith(0)], [0, 300]);
+});
+
 test("a keeper that moves out keeps its blocks unless the treasurer stays, also before the first bill", async () => {
   const daysAfter = async (...leavers: string[]) => {
     const store = memoryStore(withArchives(whole));
