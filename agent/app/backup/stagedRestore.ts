@@ -51,9 +51,10 @@ export async function finishRestore(dataDirectory: string): Promise<void> {
     await makeGatewayOwn(dataDirectory);
 
     // The owner's folder also holds the sessions and the audit log, which stay.
-    await mkdir(join(dataDirectory, OWNER_DIRECTORY), { recursive: true, mode: 0o700 });
-    for (const path of CERTIFICATE_PATHS.filter((one) => existsSync(join(ready, one))))
+    for (const path of CERTIFICATE_PATHS.filter((one) => existsSync(join(ready, one)))) {
+      await mkdir(join(dataDirectory, OWNER_DIRECTORY), { recursive: true, mode: 0o700 });
       await renameDurably(join(ready, path), join(dataDirectory, path));
+    }
 
     const names = (await readdir(ready)).filter((name) => name !== OWNER_DIRECTORY);
     const last = [CONFIG, GENESIS].filter((name) => names.includes(name));
