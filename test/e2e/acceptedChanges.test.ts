@@ -147,7 +147,7 @@ test("a site keeps what was submitted through its socket before an import, and r
     const info = JSON.parse(await shell.run("edso street-info --json --data elm"));
     assert.is(info.nextAdminSequence + (info.waitingAdminTransactions?.length ?? 0), 3);
     await kill(second);
-    await shell.run("sed -i s/invoice/invoicx/ elm/changes.cbor");
+    await shell.run("sed -i s/manually/manuallx/ elm/changes.cbor");
     await startSite();
     const codes = async () =>
       JSON.parse(await shell.run("edso status --json --data elm || true")).notices.map(

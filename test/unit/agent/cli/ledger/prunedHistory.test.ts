@@ -31,7 +31,7 @@ test("a missing statement archive is damage, but one of a later format is not", 
     "STATEMENTS_DAMAGED",
   );
   assert.is(gone.detail.reason, "VOLUME_UNREADABLE");
-  await failsWith(() => readArchive(agentWith(encode([3])), testContext(1), SPAN), "STATEMENTS_NEWER");
+  await failsWith(() => readArchive(agentWith(encode([4])), testContext(1), SPAN), "STATEMENTS_NEWER");
 });
 
 test.run();
