@@ -109,11 +109,11 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
     await manager.make({ kind: "recipient", account: "0002", recipient: RECIPIENT });
     february = (await manager.make(bills(START, MARCH))).bills;
     await blocks(2);
-    // The manager's first password has ended the installer's session.
+    // The manager's first password has ended the installer's session, and replaced the backup code.
     const { gaps, treasury } = await (await installerAt(page.url)).get();
     assert.equal(
       [gaps, treasury.standing, treasury.lastBill],
-      [[], "current", 6],
+      [["code"], "current", 6],
       "the neighbours hold a copy",
     );
   });
