@@ -184,9 +184,11 @@ export class Model {
     if (state !== "refused") return;
     if (!why || !next) this.report("unexplained", textOf(change));
     if (code === "CHANGE_OUTCOME_UNKNOWN" && this.withoutOldBlocks.has(change.gateway)) return;
-    // A change that the user makes again may get the same number, and is then the same transaction.
-    const later = this.listed.slice(this.listed.indexOf(change) + 1);
-    if (found !== undefined && !later.some(({ view }) => view.transaction === transaction))
+    // A change that the user makes again may get the same number, and is then the same transaction. So may one that
+    // another gateway already has, as when both import the same bank statement.
+    const place = this.listed.indexOf(change);
+    const others = this.listed.filter((one, at) => at > place || one.gateway !== change.gateway);
+    if (found !== undefined && !others.some(({ view }) => view.transaction === transaction))
       this.report("refused-but-applied", `${textOf(change)}, but is in block ${found.height}`);
   }
 }
