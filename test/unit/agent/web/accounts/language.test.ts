@@ -20,7 +20,7 @@ const EXEMPT = {
     /Messages\.ts|(mail|report)Texts\.ts|\/texts\/| (OBSTACLES|FAULTS|MEANINGS)$/,
   "are looked for in files": /\/(cellWords|headings|purposeWords)\.ts|HEADINGS$/,
   "are written to files":
-    /\/(bankEntries|billCsv|billStyle|billHtml|bookkeepingCsv|journalEntries|journalOf|postings|sepaXml|reportHtml)\.ts| (OFF_LEDGER_TEXT|REVERSAL_TEXT|BANK_CHARGES)$/,
+    /\/(bankEntries|billCsv|billStyle|billHtml|bookkeepingCsv|journalEntries|journalOf|postings|sepaXml|reportHtml)\.ts| (OFF_LEDGER_TEXT|REVERSAL_TEXT|UNDATED_REASON|BANK_CHARGES)$/,
   "are quoted as a mail server's reply": /\/smtpSession\.ts/,
   "are commands to type": /Command$/,
   "reach only commands":
