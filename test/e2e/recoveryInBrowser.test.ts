@@ -32,7 +32,7 @@ test("an unconfirmed treasurer's IBAN is taken over only after a tick", () =>
     const browser = await Chromium.start();
     try {
       const tab = await browser.open(`${url}/#${OWN_CODE}`, PHONE, { locale: "en-GB" });
-      await tab.sees(en.backup.make);
+      await tab.sees(en.complete.admin);
       await tab.go("about:blank");
       await tab.go(`${url}/#/backup/accounts`);
       await giveAdminKey(tab, { file: keyFile, passphrase });

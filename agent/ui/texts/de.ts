@@ -136,7 +136,6 @@ export const de: Texts = {
   settled: {
     title: "Einrichtung abgeschlossen",
     tasks: {
-      backup: { name: "Sicherung erstellen", text: "Eine Sicherung hilft, wenn die SD-Karte ausfällt." },
       spareKey: {
         name: "Ersatzschlüssel erstellen",
         text: "Nur ein Ersatzschlüssel kann einen verlorenen Admin-Schlüssel ersetzen.",

@@ -130,7 +130,6 @@ export const en = {
   settled: {
     title: "Setup is complete",
     tasks: {
-      backup: { name: "Make a backup", text: "A backup restores this gateway if its SD card fails." },
       spareKey: { name: "Create a spare key", text: "Only a spare key can replace a lost admin key." },
       invite: {
         name: "Invite a home",

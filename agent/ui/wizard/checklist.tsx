@@ -5,7 +5,6 @@ import { useState } from "preact/hooks";
 import type { RecoveryView } from "../../web/recovery/recoveryViews.ts";
 import { AccountsAdvice, ServicesAdvice } from "../backup/backupAdvice.tsx";
 import { ContinueAlone } from "../backup/continueAlone.tsx";
-import { MakeBackup } from "../backup/makeBackup.tsx";
 import { askRecovery } from "../backup/requests.ts";
 import { CreateSpareKey } from "../backup/spareKey.tsx";
 import { act } from "../gateway.ts";
@@ -56,12 +55,11 @@ function Item({ name, text, href, isDone, form, isNext }: Task & { readonly isNe
 
 function tasksOf(props: Props, view: RecoveryView | null, refresh: () => Promise<void>): readonly Task[] {
   const { street, ownerCode, needsHomes } = props;
-  const { backup, spareKey, invite, sheet, dashboard } = t.settled.tasks;
+  const { spareKey, invite, sheet, dashboard } = t.settled.tasks;
   const nameKey = async (body: object) => faultOf(await act("recovery/keys/name", body).finally(refresh));
   const keyForm = <CreateSpareKey street={street} replaces={false} onName={nameKey} />;
   const isFounder = view?.isFounder === true;
   return [
-    { ...backup, href: "#/backup", isDone: Boolean(view?.backup), form: view && <MakeBackup view={view} /> },
     isFounder && { ...spareKey, href: "#/backup/keys", isDone: view.hasSpareKey, form: keyForm },
     (isFounder || needsHomes) && { ...invite, href: "#/admin/invite", isDone: !needsHomes },
     { ...sheet, href: "#/gateway", isDone: ownerCode === null },

@@ -59,7 +59,7 @@ async function follow(
   await seller.hasStarted();
   const downloads = join(root, "downloads");
   const keyFile = await saveKey(tab, shots, downloads);
-  await handOver(tab, shots, downloads);
+  await handOver(tab, shots);
   await tab.press("Setup");
   await openDashboard(tab);
   await changePrice(tab, shots, keyFile);
@@ -130,10 +130,7 @@ async function saveKey(tab: Tab, shots: Screenshots, downloadPath: string): Prom
   return file;
 }
 
-/** The handover sheet prints the backup code only after a backup has been made. */
-async function handOver(tab: Tab, shots: Screenshots, downloadPath: string): Promise<void> {
-  await does(tab, "Make a backup", "Download the backup");
-  await tab.saveDownload(downloadPath);
+async function handOver(tab: Tab, shots: Screenshots): Promise<void> {
   await does(tab, "Handover sheet", ["Installer’s contact details", "0123 456789"], "Save");
   for (const text of ["Your changes are saved.", "Backup code"]) await tab.sees(text);
   await shots.take(tab, "page-handover", WHOLE_PAGE);

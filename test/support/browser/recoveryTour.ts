@@ -108,16 +108,13 @@ async function endSetup({ tab, t, w, street, take }: Visit): Promise<Kept> {
   const download = (text: string) => tab.press(text).then(() => tab.saveDownload(street.path("phone")));
   const adminKey = await download(w.key.save);
   await tab.does([w.key.saved, { file: adminKey }], w.key.savedDone);
-  await isNext(w.settled.tasks.backup);
+  await isNext(w.settled.tasks.spareKey);
   assert.is(await tab.page.locator(".main:visible").count(), 1);
   assert.ok(
     await tab.evaluate("document.querySelector('summary').getBoundingClientRect().bottom < innerHeight"),
   );
   await take("setup-end");
-  await tab.press(t.backup.make);
-  const code = await shownCode();
-  await download(t.backup.download);
-  await isNext(w.settled.tasks.spareKey);
+  const code = await tab.page.locator(".backup-code").innerText();
   await tab.press(t.keys.create);
   const spareKey = await download(t.keys.download);
   const sparePassphrase = await shownCode();
