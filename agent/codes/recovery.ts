@@ -2,6 +2,7 @@
 
 // biome-ignore format: a row a code
 export const RECOVERY = {
+  BACKUP_CODE_MISSING: { what: "this gateway has no backup code, so it makes no copies", next: "sign in to the web UI with the password, or run `edso owner backup-code`" },
   BACKUP_MISSING: { what: "this gateway knows of no backup", next: "make one under Backup in the web UI, or with `edso backup`" },
   BACKUP_OUTDATED: { what: "the newest backup is out of date", next: "make a new one under Backup in the web UI, or with `edso backup`" },
   RECOVERY_DECLARED_LOST: { what: "the street has been recovered without this gateway, which was declared lost", next: "ask the GridAdmin for an invitation, then reset this gateway and join with new keys" },

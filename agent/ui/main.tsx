@@ -10,7 +10,7 @@ import { owner, refreshOwner, right } from "./frame/session.ts";
 import { Dashboard } from "./home/dashboard.tsx";
 import { followEvents } from "./home/live.ts";
 import { loadTexts } from "./home/messages.ts";
-import { newRecoveryCode } from "./home/owner.ts";
+import { newCode } from "./home/owner.ts";
 import { loadStyle } from "./shared/loadStyle.ts";
 import { language } from "./shared/locale.ts";
 import { hash, replaceHash, routeParts } from "./shared/route.ts";
@@ -82,7 +82,7 @@ function App(): VNode {
   if (isCommunity) return <Accounts />;
   const [name = ""] = routeParts();
   if (needsHttps(name)) return <ToHttps />;
-  if (newRecoveryCode.value !== null || (name === "access" && right.value !== "change")) return <Dashboard />;
+  if (newCode.value !== null || (name === "access" && right.value !== "change")) return <Dashboard />;
   const Page = isInWizard.value ? Wizard : (PAGES.get(name) ?? Dashboard);
   return <Page />;
 }

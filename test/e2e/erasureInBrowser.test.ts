@@ -13,6 +13,7 @@ import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 import { agentClient } from "../support/commands/agentClient.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
+import { keptBackupCode } from "../support/web/keptBackupCode.ts";
 
 test.before(buildProgram);
 
@@ -31,6 +32,7 @@ test("a treasurer erases a household that has left, and deletes the accounts aft
     const gateway = { api: agentClient(join(first.data, "agent.sock")), directory: first.data };
     const browser = await Chromium.start();
     await withWebUi(street.street, gateway, async ({ page }) => {
+      await keptBackupCode(first.data);
       const tab = await browser.open(`${page.url}/#/accounts/people/0006`, PHONE, { locale: "en-GB" });
       await tab.does(["Password", PASSWORD], "Sign in", t.erase);
       await tab.sees("the law requires you to keep them");

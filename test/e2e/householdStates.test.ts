@@ -256,7 +256,7 @@ test("a German owner sees the neighbours in the picture, whole names, bills, and
     assert.equal(await all(".areas > a", "hash"), ["#/now", "#/settings"]);
     assert.equal([await english(), await all("a[href='#/accounts']", "hash")], [null, []]);
     await tab.page.route("**/page/v1/bills", (route) => route.fulfill({ json: BILLS }));
-    const recovery = { backup: null, gaps: [], lacksSpareKey: true, treasury: null };
+    const recovery = { lacksBackupCode: true, lacksSpareKey: true, treasury: null };
     await tab.page.route("**/page/v1/recovery", (route) => route.fulfill({ json: recovery }));
     await tab.press("Konto", ".tabs a");
     await shows(tab, "DE89 3704", "12,34");

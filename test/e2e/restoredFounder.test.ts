@@ -3,9 +3,6 @@
 import { appendFile, copyFile, readdir, rm, writeFile } from "node:fs/promises";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { recoveryFacts } from "../../agent/app/backup/recoveryFacts.ts";
-import { loadConfig } from "../../agent/config/settings/load.ts";
-import { keepBackupRecord, readBackupRecord } from "../../agent/config/stored/backupRecordFile.ts";
 import { QUARTER_MS } from "../support/base/quarterMs.ts";
 import { privateDht } from "../support/network/privateDht.ts";
 import { agentAt } from "../support/processes/nextBlock.ts";
@@ -44,16 +41,8 @@ test("it waits for a confirmation while it is alone, and finds the neighbours th
     await street.nextBlock();
     await Promise.all(LATER.map((name) => street.start(name)));
     await street.stepUntil("oak-1", async () => (await status()).voters.total === 3);
-    const config = loadConfig(street.path("oak-1", "edso.yaml"), {});
-    const gaps = async () => (await recoveryFacts(config, agentAt(street.path("oak-1")), 0)).gaps;
-    assert.equal(await gaps(), ["neighbours"]);
-    // Release 0.3.0 wrote only these fields.
-    const { madeAtMs, isFull, state } = readBackupRecord(config.dataDirectory)!;
-    await keepBackupRecord(config.dataDirectory, { madeAtMs, isFull, state });
-    assert.equal(await gaps(), ["neighbours"]);
     await street.end("oak-1", "SIGTERM");
     await street.run(`backup --out ~/small.backup ${OWN}`);
-    assert.equal(await gaps(), []);
 
     for (const name of LATER) await street.end(name, "SIGTERM");
     await replaceCard(street, "small");

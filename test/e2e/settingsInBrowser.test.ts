@@ -1,4 +1,5 @@
 /** Follows the guides to the settings in Chromium at phone size, on a gateway whose agent runs. */
+
 import { readFileSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
@@ -17,6 +18,7 @@ import { withMeteredSolo } from "../support/processes/meteredSolo.ts";
 import { untilAnswering } from "../support/processes/nextBlock.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 import { Browser, PASSWORD } from "../support/web/accessWorld.ts";
+import { keptBackupCode } from "../support/web/keptBackupCode.ts";
 
 const does = guideReader(
   ...["maintenance", "troubleshooting", "add-a-home", "home-assistant", "surplus"].map(
@@ -48,6 +50,7 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
           await untilAnswering([agent]);
           const code = /\w{4}-\w{4}/.exec((await edso("owner", "code", "--data", data)).stdout)?.[0] ?? "";
           await new Browser().send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
+          await keptBackupCode(data);
           const tab = await browser.open(`${url}/#/settings`, PHONE);
           const other = await browser.open(`${url}/#/settings/evcc`, PHONE);
           for (const one of [tab, other]) await one.does(["Password", PASSWORD], "Sign in");

@@ -12,6 +12,7 @@ import { agentClient } from "../support/commands/agentClient.ts";
 import { guideReader } from "../support/guides/guideReader.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
+import { keptBackupCode } from "../support/web/keptBackupCode.ts";
 
 const does = guideReader("guides/moves.md");
 
@@ -23,6 +24,7 @@ test("a treasurer enters the day of a move from the checklist, and a German one 
     const gateway = { api: agentClient(join(treasurer.data, "agent.sock")), directory: treasurer.data };
     const browser = await Chromium.start();
     await withWebUi(street.street, gateway, async ({ page }) => {
+      await keptBackupCode(treasurer.data);
       const tab = await browser.open(`${page.url}/#/admin/move/0006`, PHONE, { locale: "en-GB" });
       await tab.does(["Password", PASSWORD], "Sign in");
       await does(

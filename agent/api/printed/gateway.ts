@@ -34,6 +34,7 @@ export const initView = z.object({
   addresses: z.array(z.string()),
   files: z.object({ keys: z.string(), config: z.string(), enrolment: z.string() }),
   ownerCode: z.string().nullable(),
+  backupCode: z.string(),
 });
 
 /** The output of `edso config check`. */

@@ -1,12 +1,16 @@
 /**
- * Stores the code that encrypts the backups from the web UI. It lies beside the keys that it protects, and every
- * backup contains it, so the printed code stays valid after a restore.
+ * Stores the code that opens a gateway's backups. It lies beside the keys that it protects, and every backup contains
+ * it, so the printed code stays valid after a restore.
+ *
+ * The agent makes copies under whatever code is stored, so store a code only if it is shown to somebody.
+ *
+ * @source docs/reference/access.md, "Backups and the spare key"
  */
 
+import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { keepBackupRecord, readBackupRecord } from "../../config/stored/backupRecordFile.ts";
-import { readBackupCode } from "../../core/membership/backupCode.ts";
-import { removeDurably, replaceDurably } from "../../files/durableFile.ts";
+import { BACKUP_CODE_BYTES, backupCodeOf, readBackupCode } from "../../core/membership/backupCode.ts";
+import { replaceDurably } from "../../files/durableFile.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
 
 export const BACKUP_CODE_FILE = "keys/backup.key";
@@ -18,17 +22,17 @@ export function storedBackupCode(dataDirectory: string): string | null {
   return stored && readBackupCode(new TextDecoder().decode(stored));
 }
 
+export function drawBackupCode(): string {
+  return backupCodeOf(randomBytes(BACKUP_CODE_BYTES));
+}
+
 export function keepBackupCode(dataDirectory: string, code: string): Promise<void> {
   return replaceDurably(join(dataDirectory, BACKUP_CODE_FILE), `${code}\n`);
 }
 
-/** Ends the code. The next handover sheet or backup draws a new one. */
-export async function forgetBackupCode(dataDirectory: string): Promise<void> {
-  if (storedBackupCode(dataDirectory) === null) return;
-
-  // The household must learn that its new code does not open the newest backup.
-  const record = readBackupRecord(dataDirectory);
-  if (record !== null) await keepBackupRecord(dataDirectory, { ...record, hasEarlierCode: true });
-
-  await removeDurably(join(dataDirectory, BACKUP_CODE_FILE));
+/** Draws and stores a code, which the caller must print. */
+export async function newBackupCode(dataDirectory: string): Promise<string> {
+  const code = drawBackupCode();
+  await keepBackupCode(dataDirectory, code);
+  return code;
 }

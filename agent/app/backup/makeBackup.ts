@@ -3,7 +3,6 @@
 import { join } from "node:path";
 import type { Config } from "../../config/settings/schema.ts";
 import { readRevision } from "../../config/stored/accountsStore.ts";
-import type { BackupRecord } from "../../config/stored/backupRecordFile.ts";
 import { COMMUNITY_DIRECTORY } from "../../config/stored/communityFile.ts";
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
@@ -14,7 +13,6 @@ import { exportBytes } from "../ledger/exportBytes.ts";
 import type { OpenLedger } from "../ledger/source.ts";
 import { encodeContents, gatherFiles, KEYS_DIRECTORY, readContents } from "./contents.ts";
 import { accountsPaths, encodeFullContents, encodeWithAccounts } from "./fullContents.ts";
-import { stateOfGateway } from "./gatewayState.ts";
 import type { ScryptCost } from "./scryptCost.ts";
 import { seal } from "./sealedFile.ts";
 import { sealStream } from "./sealedStream.ts";
@@ -51,8 +49,6 @@ export type WrittenBackup = {
   readonly paths: readonly string[];
   /** The newest block of a full backup. */
   readonly height: number | null;
-  /** What the gateway stores once the file has been delivered. */
-  readonly record: BackupRecord;
 };
 
 /**
@@ -69,28 +65,26 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
   return {
     async *write(passphrase, ledger) {
       const isCurrent = (await newestEntries(dataDirectory)) === prepared.entries;
-      const { names, entries, first, record } = isCurrent ? prepared : await readFirstPart(source);
+      const { names, entries, first } = isCurrent ? prepared : await readFirstPart(source);
       const paths: string[] = [];
       const onFile = (path: string) => void paths.push(path);
       const part = { entries, first, dataDirectory, passphrase, scryptCost, onFile };
       const newest = yield* ledger === null ? smallFile(part) : fullFile(part, ledger);
-      return { names, paths, height: newest, record: { ...record, isFull: ledger !== null } };
+      return { names, paths, height: newest };
     },
   };
 }
 
 async function readFirstPart({ configFile, config, version, nowMs }: BackupSource) {
   const { name, dataDirectory } = config;
-  // The state is read before the files, so that a change during the backup counts as missing from it.
   const madeAtMs = nowMs();
   const entries = await newestEntries(dataDirectory);
-  const state = await stateOfGateway(config);
   const neighboursAt = neighboursNoteFile(dataDirectory).read();
   const hasNeighbours = neighboursAt !== null;
   const files = await gatherFiles(configFile, config);
   const first = encodeContents({ name, version, madeAtMs, ...(hasNeighbours && { neighboursAt }), files });
   readContents(first, configFile);
-  return { names: files.map(([file]) => file), entries, first, record: { madeAtMs, hasNeighbours, state } };
+  return { names: files.map(([file]) => file), entries, first };
 }
 
 type Part = {

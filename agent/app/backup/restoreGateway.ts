@@ -8,7 +8,6 @@ import { type Config, configJsonSchema } from "../../config/settings/schema.ts";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
 import { SCHEMA_FILE_NAME } from "../../config/settings/template.ts";
 import { RESTORED_FILE } from "../../config/stored/accountsFiles.ts";
-import { keepBackupRecord } from "../../config/stored/backupRecordFile.ts";
 import { COMMUNITY_DIRECTORY, isCommunity } from "../../config/stored/communityFile.ts";
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { LOST_SERIES, METER_SERIES_FILE, MQTT_SENSORS_FILE } from "../../config/stored/seriesFiles.ts";
@@ -19,7 +18,6 @@ import { countBatches } from "../accounts/sepa/batchFiles.ts";
 import { configTextOf, KEYS_DIRECTORY, type StoredFile } from "./contents.ts";
 import { fillDirectory } from "./directory.ts";
 import { readPiece } from "./fullContents.ts";
-import { stateOfGateway } from "./gatewayState.ts";
 import type { OpenedBackup } from "./openBackup.ts";
 import { type HistoryTools, type RestoredLedger, restoreHistory } from "./restoreHistory.ts";
 import { writePieces } from "./writePieces.ts";
@@ -51,7 +49,7 @@ export async function restoreGateway(
   { directory, interrupted, configText = configTextOf(backup.contents) }: RestoreOrder,
   tools: RestoreTools,
 ): Promise<RestoredGateway> {
-  const { files, madeAtMs = null, neighboursAt = null } = backup.contents;
+  const { files, neighboursAt = null } = backup.contents;
   const config = parseConfig(configText, join(directory, CONFIG_FILE_NAME));
   const write = (some: readonly StoredFile[], mode = PUBLIC_MODE) => writePieces(directory, some, mode);
   const writeText = (name: string, text: string) => write([[name, new TextEncoder().encode(text)]]);
@@ -74,12 +72,6 @@ export async function restoreGateway(
     await write(keys, SECRET_MODE);
     await write(others.filter(([name]) => name !== GENESIS_FILE_NAME));
     await tools.loadIdentity(join(directory, KEYS_DIRECTORY));
-    await keepBackupRecord(directory, {
-      madeAtMs,
-      isFull: backup.isFull,
-      hasNeighbours: neighboursAt !== null || ledger?.isOnlyGateway === false,
-      state: await stateOfGateway(config),
-    });
     await writeText(SCHEMA_FILE_NAME, `${JSON.stringify(configJsonSchema(), null, 2)}\n`);
     // The web UI of a new card has already made a certificate.
     for (const [name] of certificates) await rm(join(directory, name), { force: true });

@@ -17,7 +17,6 @@ import { configOf } from "../../app/meters/checkedConfig.ts";
 import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
-import { keepBackupRecord } from "../../config/stored/backupRecordFile.ts";
 import { COMMUNITY_DIRECTORY } from "../../config/stored/communityFile.ts";
 import { syncDirectory } from "../../files/durableFile.ts";
 import { withLedger } from "../ledger/ledger.ts";
@@ -34,8 +33,6 @@ type Flags = GatewayFlags & PassphraseFlags & { readonly out: string; readonly f
 const FILE_MODE = 0o600;
 /** A month's accounts take about this many changes. */
 const MAX_ATTEMPTS = 5;
-const UNRECORDED =
-  "edso: warning: the backup is complete, but the gateway could not note that, so it may still ask for one\n";
 
 export function backupCommand(dependencies: MeterDependencies): Command {
   return withGateway(new Command())
@@ -61,7 +58,7 @@ async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<vo
   const passphrase = await newPassphrase(flags, terminal, config.name);
   const watch: BackupLedger["watch"] = (items, total) =>
     withProgressOver(terminal, { label: "Backing up", total, unit: "blocks" }, items);
-  const { names, paths, height, record } = await (flags.full === true
+  const { names, paths, height } = await (flags.full === true
     ? withLedger(flags, "agent-first", dependencies, (source, context) =>
         save(path, () => backup.write(passphrase, { source, context, watch })),
       )
@@ -69,10 +66,6 @@ async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<vo
   const ledger = height === null ? [] : [`the ledger up to height ${height}`];
   const parts = [...names, ...foldersOf(paths), ...ledger];
   terminal.out(wrapped(summaryText(flags, config, parts), terminal.columns));
-  // A disk that has become read-only is a good reason for a backup, so this must not fail the command.
-  await keepBackupRecord(config.dataDirectory, record).catch(() =>
-    terminal.error(wrapped(UNRECORDED, terminal.columns)),
-  );
 }
 
 /** Starts again if the accounts change meanwhile, because a scheduled backup has nobody to repeat it. */
@@ -106,9 +99,6 @@ function foldersOf(paths: readonly string[]): readonly string[] {
 
 function summaryText({ out, full }: Flags, config: Config, parts: readonly string[]): string {
   const lacking = serviceFiles(config);
-  const again = full
-    ? "back up regularly: this file lacks everything that is settled from now on"
-    : "back up again whenever the keys, meters, configuration, genesis or accounts change";
   return [
     `wrote ${out}: backup of gateway ${config.name}`,
     ...parts.map((part) => `  ${part}`),
@@ -119,11 +109,10 @@ function summaryText({ out, full }: Flags, config: Config, parts: readonly strin
     ...(lacking.length === 0
       ? []
       : [`Copy these files separately, because no backup contains them: ${lacking.join(", ")}`]),
-    "next:",
-    "  1. store the file away from this gateway, and the passphrase separately; the file cannot be opened without it",
-    parts.includes(GENESIS_FILE_NAME)
-      ? `  2. ${again}`
-      : "  2. there is no genesis yet: back up again once it is installed",
+    ...(parts.includes(GENESIS_FILE_NAME)
+      ? []
+      : ["It has no genesis, because the gateway is in no street yet."]),
+    "Store the file away from this gateway, and the passphrase separately. The file cannot be opened without it.",
     "",
   ].join("\n");
 }

@@ -3,6 +3,7 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { Command } from "commander";
+import { newBackupCode, storedBackupCode } from "../../app/backup/backupCodeFile.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { faultOfDefinition } from "../../app/meters/definitionChoice.ts";
 import { DIAL_FORM, isDialAddress, MAX_ADDRESSES } from "../../config/settings/multiaddress.ts";
@@ -94,8 +95,9 @@ async function initGateway(flags: InitFlags, dependencies: MeterDependencies): P
   const made = await createGatewayFiles(plan, dependencies, flags.finish === true ? "finish" : "refuse");
   const next = flags.street === undefined ? nextByCode(plan.directory) : nextByFiles(plan.directory, made);
   const ownerCode = await new OwnerFiles(plan.directory, randomBytes).firstCode();
+  const backupCode = storedBackupCode(plan.directory) ?? (await newBackupCode(plan.directory));
   const warning = serialWarnings(flags, plan) + next.warning;
-  printGateway({ ...made, ownerCode }, { ...next, warning }, flags.json === true, dependencies);
+  printGateway({ ...made, ownerCode, backupCode }, { ...next, warning }, flags.json === true, dependencies);
 }
 
 /**
@@ -262,7 +264,12 @@ function nextByCode(directory: string): Next {
 }
 
 function printGateway(
-  { body, files, ownerCode }: CreatedGateway & { readonly ownerCode: string | null },
+  {
+    body,
+    files,
+    ownerCode,
+    backupCode,
+  }: CreatedGateway & Readonly<{ ownerCode: string | null; backupCode: string }>,
   { warning, steps }: Next,
   isJson: boolean,
   { terminal }: MeterDependencies,
@@ -272,7 +279,7 @@ function printGateway(
   if (isJson) {
     const { name, microgridId, peerId, addresses } = body;
     terminal.out(
-      `${JSON.stringify({ schema: "edso.init/1", name, microgridId, address, peerId, addresses, files, ownerCode })}\n`,
+      `${JSON.stringify({ schema: "edso.init/1", name, microgridId, address, peerId, addresses, files, ownerCode, backupCode })}\n`,
     );
     return;
   }
@@ -282,12 +289,13 @@ function printGateway(
         `created gateway ${body.name}${body.microgridId === DEFAULT_STREET_NAME ? "" : ` for street ${body.microgridId}`}`,
         `  address     ${address}`,
         `  peer id     ${body.peerId}`,
-        `  keys        ${files.keys} (mode 0600; keep a copy in a safe place)`,
+        `  keys        ${files.keys} (mode 0600)`,
         `  config      ${files.config}`,
         `  enrolment   ${files.enrolment}`,
         ...(ownerCode === null
           ? []
           : [`  owner code  ${ownerCode} (the household uses it once, to set the web UI password)`]),
+        `  backup code ${backupCode} (the household needs it if this gateway fails)`,
         "next:",
         ...steps.map((step, at) => `  ${at + 1}. ${step}`),
         "",

@@ -14,7 +14,9 @@ import {
   storedCertificate,
 } from "../../app/access/certificates.ts";
 import { type Feed, listFeeds } from "../../app/access/listFeeds.ts";
+import { useBackupCode } from "../../app/access/ownBackupCode.ts";
 import { allowHttp, createKey, createOwnerCode, hasKey, resetOwner } from "../../app/access/ownerAccess.ts";
+import { drawBackupCode, storedBackupCode } from "../../app/backup/backupCodeFile.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
@@ -70,10 +72,28 @@ export function ownerCommand(dependencies: BaseDependencies): Command {
     .description("list sign-ins, keys, invitations and changes of bank details, oldest first")
     .option("--json", "print as JSON")
     .action((flags: LogFlags) => printLog(flags, dependencies));
-  return [code, reset, keyCommand(dependencies), log, certificateCommand(dependencies)].reduce(
-    (all, one) => all.addCommand(one),
-    new Command(),
-  );
+  return [
+    code,
+    reset,
+    backupCodeCommand(dependencies),
+    keyCommand(dependencies),
+    log,
+    certificateCommand(dependencies),
+  ].reduce((all, one) => all.addCommand(one), new Command());
+}
+
+function backupCodeCommand(dependencies: BaseDependencies): Command {
+  return withGateway(new Command("backup-code"))
+    .description("print the code that opens this gateway's backups, and create it if there is none")
+    .option("--new", "replace the code, which ends the neighbours' copies under the old one")
+    .action(async (flags: GatewayFlags & { readonly new?: boolean }) => {
+      const access = ownerAccessOf(flags, dependencies, "owner");
+      const code = (flags.new ? null : storedBackupCode(access.files.dataDirectory)) ?? drawBackupCode();
+      await useBackupCode(access, code);
+
+      dependencies.terminal.out(`${code}\n`);
+      dependencies.terminal.error("The household needs this code if the gateway fails.\n");
+    });
 }
 
 function keyCommand(dependencies: BaseDependencies): Command {

@@ -34,6 +34,8 @@ const choices = z.object({
   recoveryHash: z.hex().nullable().default(null),
   /** The hash of the last owner code that set a password. A power cut can leave that code's file behind. */
   spentCodeHash: z.hex().optional(),
+  /** The hash of the backup code that the household has kept since its first password. */
+  keptBackupCodeHash: z.hex().optional(),
   /** Whether anyone who can reach the web UI may view it without signing in. */
   isOpen: z.boolean(),
   keepsProfile: z.boolean(),

@@ -73,7 +73,6 @@ function Settling({ wasRecovered }: Pick<RecoveryPageView, "wasRecovered">): VNo
       <p class="lead">{wasRecovered ? recovery.afterwards : recovery.notNeeded}</p>
       <p class="buttons">
         <LinkButton href="#/health" text={recovery.health} />
-        {wasRecovered && <LinkButton href="#/backup" text={recovery.backup} />}
       </p>
     </>
   );

@@ -1,4 +1,4 @@
-/** Says when a backup is missing or out of date, and when the street has no spare admin key. */
+/** Says what would prevent the recovery of this gateway or of its street. */
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -23,25 +23,23 @@ export function BackupAdvice(): VNode | null {
       <>
         <AccountsAdvice view={view} />
         <ServicesAdvice view={view} />
-        <BackupGaps view={view} href="#/backup" />
+        <CodeAdvice view={view} href="#/backup" />
         <SpareKeyAdvice view={view} />
       </>
     )
   );
 }
 
+export function lacksOwnCode(view: RecoveryView): boolean {
+  return view.lacksBackupCode || owner.value.needsBackupCode === true;
+}
+
 /** Without `href`, the notice has no link. */
-export function BackupGaps({
-  view: { backup, gaps, isSite },
-  href,
-}: Props & { readonly href?: string }): VNode | null {
-  const link = href && <LinkRow href={href} text={texts.backUp} />;
-  if (backup !== null && gaps.length === 0) return null;
-  const missing = isSite ? texts.missingOnSite : texts.missingText;
-  const text = backup === null ? missing : gaps.map((gap) => texts.gaps[gap]).join(" ");
+export function CodeAdvice({ view, href }: Props & { readonly href?: string }): VNode | null {
+  if (!lacksOwnCode(view)) return null;
   return (
-    <Notice title={backup === null ? texts.missing : texts.outdated} text={text}>
-      {link}
+    <Notice title={texts.noCode} text={texts.noCodeText}>
+      {href && <LinkRow href={href} text={texts.open} />}
     </Notice>
   );
 }

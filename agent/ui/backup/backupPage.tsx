@@ -6,11 +6,12 @@ import { OwnerPage } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
 import { LinkButton } from "../shared/form.tsx";
 import { routeParts } from "../shared/route.ts";
-import { AccountsAdvice, BackupGaps, SpareKeyAdvice } from "./backupAdvice.tsx";
+import { AccountsAdvice, CodeAdvice, lacksOwnCode, SpareKeyAdvice } from "./backupAdvice.tsx";
 import { ContinueAlone } from "./continueAlone.tsx";
 import { Keys } from "./keys.tsx";
 import { MakeBackup } from "./makeBackup.tsx";
 import { texts } from "./messages.ts";
+import { OwnCode } from "./ownCode.tsx";
 import { askKeys, askRecovery } from "./requests.ts";
 import { TakeOverAccounts } from "./takeOverAccounts.tsx";
 
@@ -40,9 +41,14 @@ function Backup({ view }: { readonly view: RecoveryView }): VNode {
       <p class="lead">{t.lead}</p>
       <ContinueAlone view={view} />
       <AccountsAdvice view={view} />
-      <BackupGaps view={view} />
-      <MakeBackup view={view} />
+      <CodeAdvice view={view} />
       <SpareKeyAdvice view={view} />
+      <h2>{t.own}</h2>
+      <MakeBackup view={view} />
+      <details open={lacksOwnCode(view)}>
+        <summary>{texts.code.title}</summary>
+        <OwnCode view={view} />
+      </details>
       <section>
         <p class="quiet">{t.restore}</p>
         <p class="buttons">

@@ -4,65 +4,42 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { OfferedBackup, RecoveryView } from "../../web/recovery/recoveryViews.ts";
 import { act, Secret } from "../gateway.ts";
-import { Success } from "../pageParts.tsx";
 import { throwUnreachable } from "../refusals.ts";
-import { Checkbox, Field, useFields } from "../shared/fields.tsx";
-import { Form, FormEnd, LinkRow, Notice } from "../shared/form.tsx";
-import { recoveryFault, texts, timeText } from "./messages.ts";
+import { LinkRow, Notice } from "../shared/form.tsx";
+import { BackupCode } from "./backupCode.tsx";
+import { texts } from "./messages.ts";
+import { PasswordForm } from "./passwordForm.tsx";
 import { RECOVERY_API } from "./requests.ts";
 
 type Props = { readonly view: RecoveryView };
-/** `earlierMs` is the time of the backup before this one. */
-type Offer = OfferedBackup & { readonly code: string | null; readonly earlierMs: number | null | undefined };
+type Offer = OfferedBackup & { readonly code: string | null };
 
 const t = texts.backup;
 
 export function MakeBackup({ view }: Props): VNode {
-  const { values, bind, reset } = useFields({ password: "" });
-  const [isNewCode, setNewCode] = useState(false);
   const [offer, setOffer] = useState<Offer | null>(null);
-  if (offer !== null) return <Download view={view} offer={offer} />;
-  const { backup, codeStart, hasPassword } = view;
-  const make = async () => {
-    if (hasPassword && values.password === "") return { field: "password", text: t.passwordHint };
+  if (offer !== null) return <Download {...offer} />;
+
+  const make = async (password: string | undefined) => {
     const { phoneKey, openCode } = await import("./sealedCode.ts").catch(throwUnreachable);
-    const proof = hasPassword && { password: new Secret(values.password) };
-    const answer = await act<OfferedBackup>("recovery/backup", { phoneKey, isNewCode, ...proof });
-    if (answer.kind !== "done") return recoveryFault(answer);
-    reset();
-    setOffer({ ...answer.value, code: openCode(answer.value.sealedCode), earlierMs: backup?.madeAtMs });
-    return null;
+    const proof = password && { password: new Secret(password) };
+    const answer = await act<OfferedBackup>("recovery/backup", { phoneKey, ...proof });
+    if (answer.kind === "done") setOffer({ ...answer.value, code: openCode(answer.value.sealedCode) });
+    return answer;
   };
-  return (
-    <Form onSubmit={make}>
-      {backup && <p>{backup.madeAtMs === null ? t.undated : t.last(timeText(backup.madeAtMs))}</p>}
-      {codeStart !== null && <p class="quiet">{t.usesCode(codeStart)}</p>}
-      {codeStart !== null && <Checkbox label={t.newCode} isChecked={isNewCode} onChange={setNewCode} />}
-      {hasPassword && (
-        <Field
-          {...bind("password")}
-          type="password"
-          autocomplete="current-password"
-          label={t.password}
-          hint={t.passwordHint}
-        />
-      )}
-      <FormEnd submitText={t.make} />
-    </Form>
-  );
+  return <PasswordForm id="password" view={view} submitText={t.make} onSubmit={make} />;
 }
 
-function Download({ view, offer }: Props & { readonly offer: Offer }): VNode {
-  const { code, isFull, ticket, earlierMs } = offer;
-  const href = `${RECOVERY_API}/backup/${ticket}`;
+function Download({ code, isFull, ticket }: Offer): VNode {
   return (
     <>
       {code !== null && (
-        <ShownCode title={t.code} code={code} text={view.hasPassword ? t.checkSheet : t.codeOnSheet} />
+        <Notice title={t.code} text={t.codeText}>
+          <BackupCode class="warning" code={code} />
+        </Notice>
       )}
       {isFull && <p class="quiet">{t.full}</p>}
-      <LinkRow kind="main" href={href} download="" text={t.download} />
-      {view.backup?.madeAtMs !== earlierMs && <Success>{t.done}</Success>}
+      <LinkRow kind="main" href={`${RECOVERY_API}/backup/${ticket}`} download="" text={t.download} />
     </>
   );
 }

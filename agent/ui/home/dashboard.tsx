@@ -11,7 +11,7 @@ import { Head, ICONS, Title } from "./components.tsx";
 import { type LastEvent, liveOf, useLastEvent } from "./live.ts";
 import { t } from "./messages.ts";
 import { TopNotice } from "./notices.tsx";
-import { newRecoveryCode } from "./owner.ts";
+import { newCode } from "./owner.ts";
 
 const TABS = ["now", "history", "neighbours", "money", "data", "health"] as const;
 const SITE_TABS = ["data", "health"] as const;
@@ -41,15 +41,15 @@ export function Dashboard(): VNode {
   const status = useLastEvent();
   const [name = "", ...route] = routeParts();
   const tab = PARTS_OF_TABS.get(name) ?? TABS.find((one) => one === name) ?? "now";
-  const code = newRecoveryCode.value;
+  const code = newCode.value;
   const isSigningIn = code !== null || right.value === null || ["start", "sign-in", "compare"].includes(name);
   const isReset = name === "start" && owner.value.hasPassword;
   useTitle(isSigningIn ? t.title : t.screens[tab]);
-  useHeadingFocus(`${isSigningIn} ${code} ${hash.value}`);
+  useHeadingFocus(`${isSigningIn} ${code?.code} ${hash.value}`);
   if (isSigningIn)
     return (
       <main class="sign-in">
-        {code === null ? <SignInScreen key={hash.value} status={status} /> : <RecoveryCode code={code} />}
+        {code === null ? <SignInScreen key={hash.value} status={status} /> : <RecoveryCode {...code} />}
         <HelpLink
           guide={isReset ? "dashboard#reset-a-forgotten-password" : "dashboard#sign-in-for-the-first-time"}
         />

@@ -7,8 +7,10 @@ import { type Answer, act } from "../gateway.ts";
 import type { Fault } from "../shared/action.ts";
 import { t } from "./messages.ts";
 
+export type NewCode = { readonly kind: "recovery" | "backup"; readonly code: string };
+
 /** It takes the place of every screen until the owner has kept it, whatever happens to the session meanwhile. */
-export const newRecoveryCode = signal<string | null>(null);
+export const newCode = signal<NewCode | null>(null);
 
 /** Sends an action. A new API key is returned, but not kept in `owner`. */
 export async function actAsOwner(action: string, facts: object = {}): Promise<Answer<OwnerState>> {

@@ -49,11 +49,6 @@ export function MeterList(page: PageData<MetersView>): VNode {
           <LinkButton href="#/meters/add" text={texts.add.title} />
         </p>
       )}
-      <section>
-        {" "}
-        <p class="quiet">{texts.backup}</p>
-        <LinkButton kind="link" href="#/backup" text={texts.toBackup} />
-      </section>
     </>
   );
 }

@@ -1,9 +1,10 @@
 /** The page at `#/gateway`, on which the owner or the installer sets the clock, renames the home and prints the handover sheet. */
 
 import type { VNode } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { displayNameOf, MAX_DISPLAY_NAME, shownName } from "../../core/membership/displayName.ts";
 import type { GatewayView } from "../../web/gateway/gatewayView.ts";
+import { useSetupBackupCode } from "../backup/backupCode.tsx";
 import { askGateway } from "../gateway.ts";
 import { t } from "../messages.ts";
 import { OwnerPage, type PageData } from "../ownerPage.tsx";
@@ -11,7 +12,7 @@ import { BothTimes, Title } from "../pageParts.tsx";
 import { useAction } from "../shared/action.ts";
 import { Field, useFields } from "../shared/fields.tsx";
 import { Button, Form, FormFault, Notice, Submit } from "../shared/form.tsx";
-import { askBackupCode, HandoverSheet } from "./handoverSheet.tsx";
+import { HandoverSheet } from "./handoverSheet.tsx";
 
 const MAX_CONTACT = 120;
 const POLL_MS = 5_000;
@@ -61,13 +62,7 @@ function Gateway(page: PageData<GatewayView>): VNode {
 
 /** A session alone sees the backup code only until the household has a password. */
 function Sheet({ view }: { readonly view: GatewayView }): VNode {
-  const [code, setCode] = useState<string | null>(null);
-  useEffect(() => {
-    setCode(null);
-    if (view.backupCodeStart !== null && view.ownerCode !== null)
-      void askBackupCode().then(setCode, () => {});
-  }, [view.backupCodeStart, view.ownerCode]);
-  return <HandoverSheet view={view} backupCode={code} />;
+  return <HandoverSheet view={view} backupCode={useSetupBackupCode(view.ownerCode === null)} />;
 }
 
 function DetailsForm({ value: view, send }: PageData<GatewayView>): VNode {

@@ -7,10 +7,12 @@ import type { VNode } from "preact";
 import { renderSVG } from "uqr";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { GatewayView } from "../../web/gateway/gatewayView.ts";
-import { act, askGateway, Secret } from "../gateway.ts";
+import { askBackupCode, BackupCode, reportShown } from "../backup/backupCode.tsx";
+import { type Answer, askGateway } from "../gateway.ts";
 import { dateText } from "../shared/format.ts";
 import { loadStyle } from "../shared/loadStyle.ts";
 import { translated } from "../shared/translated.ts";
+import type { NewSheet } from "../signIn/recoveryCode.tsx";
 import { deGateway } from "../texts/deGateway.ts";
 import { enGateway } from "../texts/enGateway.ts";
 import { HotspotAdvice } from "../wifi/hotspotAdvice.tsx";
@@ -25,37 +27,56 @@ const t = translated({ en: enGateway, de: deGateway });
 const { sheet } = t;
 const dayText = dateText({ dateStyle: "long" });
 
-/** Returns the sheet with every code, or null if a part is missing. */
-export async function loadCompleteSheet(recoveryCode: string, password: string): Promise<VNode | null> {
-  const [backupCode] = await Promise.all([askBackupCode(password), loadStyle("/setup.css")]);
-  if (backupCode === null) return null;
+/** Loads the sheet of the backup code. With a recovery code, the handover sheet comes before it. */
+export async function loadSheet(
+  password: string,
+  { recoveryCode, isNewCode }: { readonly recoveryCode?: string; readonly isNewCode?: boolean },
+): Promise<Answer<NewSheet>> {
+  const [asked] = await Promise.all([askBackupCode(password, isNewCode), loadStyle("/setup.css")]);
+  if (asked.kind !== "done") return asked;
   const answer = await askGateway();
-  if (answer.kind !== "done") return null;
-  return <HandoverSheet view={answer.value} backupCode={backupCode} recoveryCode={recoveryCode} />;
-}
+  if (answer.kind !== "done") return answer;
 
-/** The gateway requires the password once the household has one. */
-export async function askBackupCode(password?: string): Promise<string | null> {
-  const { phoneKey, openCode } = await import("../backup/sealedCode.ts");
-  const body = { phoneKey, ...(password && { password: new Secret(password) }) };
-  const answer = await act<{ readonly sealedCode: string | null }>("recovery/code", body);
-  return answer.kind === "done" ? openCode(answer.value.sealedCode) : null;
+  const props = { view: answer.value, backupCode: asked.value };
+  const pages = recoveryCode ? (
+    <HandoverSheet {...props} recoveryCode={recoveryCode} />
+  ) : (
+    <BackupCodeSheet {...props} />
+  );
+  return {
+    kind: "done",
+    value: { pages, backupCode: asked.value, keep: () => reportShown(asked.value, true) },
+  };
 }
 
 export function HandoverSheet({ view, backupCode, recoveryCode }: Props & Codes): VNode {
   return (
     <>
       <MainSheet view={view} recoveryCode={recoveryCode} />
-      {backupCode !== null && (
-        <article class="sheet" aria-label={sheet.backupCode}>
-          <Head title={sheet.backupCode} view={view} />
-          <div class="codes">
-            <Code title={sheet.backupCode} code={backupCode} text={sheet.backupCodeText} />
-          </div>
-          <p>{view.ownerCode === null ? sheet.backupCodeOwn : sheet.backupCodeFirst}</p>
-        </article>
-      )}
+      {backupCode !== null && <BackupCodeSheet view={view} backupCode={backupCode} />}
     </>
+  );
+}
+
+function BackupCodeSheet({ view, backupCode }: Props & { readonly backupCode: string }): VNode {
+  return (
+    <article class="sheet" aria-label={sheet.backupCode}>
+      <Head title={sheet.backupCode} view={view} />
+      <div class="codes">
+        <div>
+          <h3>{sheet.backupCode}</h3>
+          <BackupCode class="code" code={backupCode} />
+          <p>{sheet.backupCodeText}</p>
+        </div>
+      </div>
+      <p>{view.ownerCode === null ? sheet.backupCodeOwn : sheet.backupCodeFirst}</p>
+      <h3>{sheet.failed}</h3>
+      <ol>
+        {sheet.failedSteps(view.name).map((step) => (
+          <li>{step}</li>
+        ))}
+      </ol>
+    </article>
   );
 }
 
@@ -146,16 +167,12 @@ function AccessCodes({ view, recoveryCode }: Props & Pick<Codes, "recoveryCode">
   );
 }
 
-function HandedOver({ view: { backup, keyFiles } }: Props): VNode {
-  const made = backup?.madeAtMs ? sheet.backupOf(dayText(backup.madeAtMs)) : sheet.backup;
-  const keys = keyFiles.map((kind) => sheet.keyFiles[kind]);
+function HandedOver({ view: { keyFiles } }: Props): VNode | null {
+  if (keyFiles.length === 0) return null;
   return (
     <>
       <h3>{sheet.handedOver}</h3>
-      <p>
-        {backup === null ? sheet.noBackup : made}
-        {keys.length > 0 && ` ${keys.join(" ")} ${sheet.keysApart}`}
-      </p>
+      <p>{[...keyFiles.map((kind) => sheet.keyFiles[kind]), sheet.keysApart].join(" ")}</p>
     </>
   );
 }

@@ -1,14 +1,18 @@
-/** The screen that shows a new recovery code and its handover sheet. It is not loaded on demand, because the gateway cannot show the code again. */
+/** The screen that shows a new recovery code or backup code with its sheet. It is not loaded on demand, because the gateway cannot show a recovery code again. */
 
 import { signal } from "@preact/signals";
 import type { VNode } from "preact";
 import { refreshOwner } from "../frame/session.ts";
+import type { Answer } from "../gateway.ts";
 import { Title } from "../home/components.tsx";
 import { t } from "../home/messages.ts";
-import { newRecoveryCode } from "../home/owner.ts";
+import { type NewCode, newCode } from "../home/owner.ts";
+
+/** `keep` tells the gateway that the household has the backup code. */
+export type NewSheet = { readonly pages: VNode; readonly backupCode: string; keep(): Promise<unknown> };
 
 /** The sheet with the new code. It is undefined while it loads, and null if that has failed. */
-export const newSheet = signal<VNode | null | undefined>(undefined);
+const newSheet = signal<NewSheet | null | undefined>(undefined);
 
 /** The screen that follows the recovery code. */
 let nextScreen: string | null = null;
@@ -18,13 +22,35 @@ export function continueAt(screen: string): void {
   nextScreen = screen;
 }
 
-export function RecoveryCode({ code }: { readonly code: string }): VNode {
-  const texts = t.door.newCode;
+/** Shows the recovery code at once, and the sheets when they have loaded. */
+export async function showRecoveryCode(code: string, password: string): Promise<void> {
+  newCode.value = { kind: "recovery", code };
+  const sheet = await loadSheet(password, { recoveryCode: code });
+  if (newCode.value?.code === code) newSheet.value = sheet.kind === "done" ? sheet.value : null;
+}
+
+export async function showBackupCode(password: string, isNewCode = false): Promise<Answer<unknown>> {
+  const sheet = await loadSheet(password, { isNewCode });
+  if (sheet.kind !== "done") return sheet;
+
+  newSheet.value = sheet.value;
+  newCode.value = { kind: "backup", code: sheet.value.backupCode };
+  return sheet;
+}
+
+export function RecoveryCode({ kind, code }: NewCode): VNode {
+  const texts = kind === "recovery" ? t.door.newCode : { ...t.door.newCode, ...t.door.backupCode };
   const sheet = newSheet.value;
+  const printSheet = () => {
+    void sheet?.keep();
+    print();
+  };
   const leave = async () => {
+    await sheet?.keep();
     await refreshOwner();
     if (nextScreen !== null) location.replace(nextScreen);
-    [newRecoveryCode.value, nextScreen] = [null, null];
+    nextScreen = null;
+    newCode.value = null;
     newSheet.value = undefined;
   };
   return (
@@ -33,22 +59,28 @@ export function RecoveryCode({ code }: { readonly code: string }): VNode {
         <Title>{texts.title}</Title>
         <p class="lead">{texts.lead(location.host)}</p>
         <code>{code}</code>
-        <p role="status">{sheet === null ? texts.noSheet : texts.keep}</p>
-        <p class="buttons">
-          <button
-            type="button"
-            class="main"
-            aria-disabled={sheet === undefined}
-            onClick={() => sheet !== undefined && print()}
-          >
-            {sheet === undefined ? t.busy : texts.print}
-          </button>
-          <button type="button" onClick={leave}>
-            {texts.done}
-          </button>
-        </p>
+        <p role="status">{sheet === undefined ? t.busy : sheet === null ? texts.noSheet : texts.keep}</p>
+        {sheet !== undefined && (
+          <p class="buttons">
+            <button type="button" class="main" onClick={printSheet}>
+              {texts.print}
+            </button>
+            <button type="button" onClick={leave}>
+              {texts.done}
+            </button>
+          </p>
+        )}
       </div>
-      {sheet}
+      {sheet?.pages}
     </>
   );
+}
+
+function loadSheet(
+  password: string,
+  options: { readonly recoveryCode?: string; readonly isNewCode?: boolean },
+): Promise<Answer<NewSheet>> {
+  return import("../ownGateway/handoverSheet.tsx")
+    .then((sheets) => sheets.loadSheet(password, options))
+    .catch(() => ({ kind: "lost" }));
 }

@@ -7,13 +7,13 @@ import { endSignIn, owner } from "../frame/session.ts";
 import { Secret } from "../gateway.ts";
 import { Title } from "../home/components.tsx";
 import { t } from "../home/messages.ts";
-import { actAsOwner, faultOf, newRecoveryCode } from "../home/owner.ts";
+import { actAsOwner, faultOf } from "../home/owner.ts";
 import type { Fault } from "../shared/action.ts";
 import { Checkbox, Field, RadioOption, useFields } from "../shared/fields.tsx";
 import { Form, FormFault, Submit } from "../shared/form.tsx";
 import { loadStyle } from "../shared/loadStyle.ts";
 import { translated } from "../shared/translated.ts";
-import { continueAt, newSheet } from "./recoveryCode.tsx";
+import { continueAt, showRecoveryCode } from "./recoveryCode.tsx";
 import { OtherLinks } from "./signIn.tsx";
 import { de, en } from "./texts.ts";
 
@@ -108,15 +108,6 @@ export async function sendWithRecoveryCode(
   if (fault !== null) return fault;
   // A held password is outdated now, and an installer may have handed this browser to the household.
   endSignIn();
-  void showSheet(code, typed.password);
+  void showRecoveryCode(code, typed.password);
   return null;
-}
-
-/** Shows the recovery code at once, and the handover sheet when it has loaded. */
-async function showSheet(code: string, password: string): Promise<void> {
-  newRecoveryCode.value = code;
-  const sheet = await import("../ownGateway/handoverSheet.tsx")
-    .then(({ loadCompleteSheet }) => loadCompleteSheet(code, password))
-    .catch(() => null);
-  if (newRecoveryCode.value === code) newSheet.value = sheet;
 }

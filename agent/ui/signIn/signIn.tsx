@@ -13,6 +13,7 @@ import { HelpLink } from "../shared/manualLinks.tsx";
 import { useTitle } from "../shared/route.ts";
 import { CODE_FIELD, SignInForm } from "../shared/signInForm.tsx";
 import { translated } from "../shared/translated.ts";
+import { showBackupCode } from "./recoveryCode.tsx";
 import { de, en } from "./texts.ts";
 
 const texts = translated({ en, de });
@@ -92,6 +93,8 @@ async function byPassword(password: string): Promise<Fault | null> {
   // The accounts ask for the password before some changes.
   if (owner.value.isSite || owner.value.keepsAccounts) secretsHolder()({ password });
   if (location.hash === "#/sign-in") location.replace("#/data");
+  // If this fails, Health says that the code is missing, and the next sign-in tries again.
+  if (owner.value.needsBackupCode) await showBackupCode(password);
   return null;
 }
 

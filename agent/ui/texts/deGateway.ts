@@ -48,16 +48,19 @@ export const deGateway: typeof enGateway = {
     meters: "Zähler",
     serial: (serial) => `Seriennummer ${serial}`,
     handedOver: "Übergebene Dateien",
-    noBackup: "Es gibt noch keine Sicherung.",
-    backup: "Die Sicherungsdatei.",
-    backupOf: (date) => `Die Sicherungsdatei vom ${date}.`,
     backupCode: "Sicherungscode",
-    backupCodeText:
-      "Er öffnet die Sicherungen dieses Gateways. Bewahren Sie ihn getrennt von den Dateien auf.",
-    backupCodeFirst:
-      "Er öffnet die Sicherungen aus der Einrichtung. Mit Ihrem Passwort erhalten Sie einen neuen Code.",
+    backupCodeText: "Nur dieser Code öffnet die Sicherungen Ihres Gateways. Ihre Nachbarn brauchen ihn nie.",
+    backupCodeFirst: "Er gilt, bis Sie Ihr Passwort festlegen. Dann erhalten Sie einen neuen Code.",
     backupCodeOwn:
-      "Bewahren Sie dieses Blatt getrennt vom Übergabeblatt auf, und zeigen Sie es nicht Ihrem Installateur. Behalten Sie auch einen früheren Code, denn frühere Sicherungen brauchen ihn.",
+      "Bewahren Sie dieses Blatt getrennt vom Übergabeblatt auf, und zeigen Sie es nicht Ihrem Installateur. Ein früherer Code öffnet nur die Dateien, die heruntergeladen wurden, solange er galt.",
+    backupCodeUnstored:
+      "Das Gateway hat nicht bestätigt, dass es diesen Code verwendet. Öffnen Sie „Sicherung“, und rufen Sie den Code erneut ab.",
+    failed: "Wenn Ihr Gateway oder seine SD-Karte ausfällt",
+    failedSteps: (name) => [
+      `Bitten Sie einen Nachbarn, auf seinem Gateway „Einstellungen“ und „Sicherung“ zu öffnen und die Sicherung von ${name} für Sie herunterzuladen. Ohne Nachbarn verwenden Sie Ihre neueste heruntergeladene Sicherung oder den USB-Stick Ihres Gebäudes.`,
+      "Starten Sie ein Gateway mit einer neuen SD-Karte, und wählen Sie in der Einrichtung „Sicherung wiederherstellen“.",
+      "Wählen Sie die Datei, und geben Sie diesen Code selbst ein. Schalten Sie das alte Gateway nie wieder ein.",
+    ],
     keyFiles: { admin: "Der Admin-Schlüssel.", spare: "Der Ersatzschlüssel." },
     keysApart: "Die Passphrasen der Schlüsseldateien gehören nicht auf dieses Blatt.",
     fault: "Bei einer Störung",

@@ -46,15 +46,19 @@ export const enGateway = {
     meters: "Meters",
     serial: (serial: string) => `Serial number ${serial}`,
     handedOver: "Files that were handed over",
-    noBackup: "No backup has been made yet.",
-    backup: "The backup file.",
-    backupOf: (date: string) => `The backup file of ${date}.`,
     backupCode: "Backup code",
-    backupCodeText: "It opens this gateway’s backups. Keep it apart from the files.",
-    backupCodeFirst:
-      "It opens the backups that were made during the setup. You get a new code with your password.",
+    backupCodeText: "Only this code opens your gateway’s backups. Your neighbours never need it.",
+    backupCodeFirst: "It is valid until you set your password. You then get a new code.",
     backupCodeOwn:
-      "Keep this sheet apart from the handover sheet, and do not show it to your installer. Keep an earlier code too, because earlier backups need it.",
+      "Keep this sheet apart from the handover sheet, and do not show it to your installer. An earlier code opens only the files that were downloaded while it was valid.",
+    backupCodeUnstored:
+      "The gateway has not confirmed that it uses this code. Open Backup, and ask for the code again.",
+    failed: "If your gateway or its SD card fails",
+    failedSteps: (name: string) => [
+      `Ask a neighbour to open Settings and Backup on its own gateway, and to download the backup of ${name} for you. Without a neighbour, use the newest backup that you have downloaded, or your building’s USB stick.`,
+      "Start a gateway with a new SD card, and select “Restore a backup” in its setup.",
+      "Select the file, and enter this code yourself. Never switch the old gateway on again.",
+    ],
     keyFiles: { admin: "The street’s admin key.", spare: "The street’s spare key." },
     keysApart: "Each key file has its own passphrase, which does not belong on this sheet.",
     fault: "If something is wrong",

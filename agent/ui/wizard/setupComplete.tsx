@@ -6,6 +6,7 @@ import { shownName } from "../../core/membership/displayName.ts";
 import type { AgentState } from "../../web/pageState.ts";
 import { HeldKey } from "../adminKey/useAdminKey.tsx";
 import { admissionText } from "../admissionText.ts";
+import { BackupCode, useSetupBackupCode } from "../backup/backupCode.tsx";
 import { texts } from "../backup/messages.ts";
 import { t } from "../messages.ts";
 import type { GatewayFault } from "../refusals.ts";
@@ -51,6 +52,7 @@ export function SetupComplete({ state, place }: Props): VNode {
       {!hasFailed && <Checklist street={place.microgridId} ownerCode={ownerCode} needsHomes={needsHomes} />}
       <p class="warning">{t.settled.code(place.code)}</p>
       <p class="quiet">{t.settled.codeText}</p>
+      <FirstBackupCode hasPassword={ownerCode === null} />
       <p class="ways-out">
         <a href="#/admin">{texts.complete.admin}</a>
         <a href="#/settings">{texts.complete.settings}</a>
@@ -59,6 +61,18 @@ export function SetupComplete({ state, place }: Props): VNode {
       <WhatToKeep />
       {agent !== null && <Details {...agent} />}
       <HeldKey signer="key-file" />
+    </>
+  );
+}
+
+/** The neighbours' copies begin with this code, even if nobody opens the handover sheet. */
+function FirstBackupCode({ hasPassword }: { readonly hasPassword: boolean }): VNode | null {
+  const code = useSetupBackupCode(hasPassword);
+  if (code === null) return null;
+  return (
+    <>
+      <p class="quiet">{texts.complete.code}</p>
+      <BackupCode class="warning" code={code} />
     </>
   );
 }

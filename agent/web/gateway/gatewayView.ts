@@ -1,7 +1,5 @@
 /** The facts about this gateway that its owner sees at `#/gateway` and on the handover sheet. */
 
-import { storedBackupCode } from "../../app/backup/backupCodeFile.ts";
-import { readBackupRecord } from "../../config/stored/backupRecordFile.ts";
 import {
   readDisplayNames,
   readOwnDisplayName,
@@ -10,7 +8,6 @@ import {
 import { readOwnEnrolment } from "../../config/stored/ownEnrolment.ts";
 import { localName } from "../../config/stored/ownNames.ts";
 import type { Hotspot } from "../../core/installation/wifi.ts";
-import { firstGroupOf } from "../../core/membership/backupCode.ts";
 import { showShortCode } from "../../core/membership/shortCode.ts";
 import { PageError } from "../pageError.ts";
 import type { PageModules } from "../pageModules.ts";
@@ -38,10 +35,6 @@ export type GatewayView = {
   /** How to reach the installer. Empty if nobody has entered it. */
   readonly contact: string;
   readonly clock: ClockState;
-  /** The newest backup that this gateway knows of. */
-  readonly backup: { readonly madeAtMs: number | null } | null;
-  /** The first group of the backup code, or null if there is no code. */
-  readonly backupCodeStart: string | null;
   readonly keyFiles: readonly KeyFileKind[];
   /** The gateway's own Wi-Fi network, or null if it has none. */
   readonly hotspot: Hotspot | null;
@@ -60,8 +53,6 @@ export async function gatewayView({ modules, memory, certificate }: PageParts): 
   const running = (agent?.meters ?? []).flatMap(({ role, serial }) => (serial ? [{ role, serial }] : []));
   const meters = running.length > 0 ? running : ((await readOwnEnrolment(dataDirectory))?.body.meters ?? []);
   const known = new Map(Object.entries(readDisplayNames(dataDirectory)));
-  const backup = readBackupRecord(dataDirectory);
-  const code = storedBackupCode(dataDirectory);
   return {
     name: place.name,
     displayName: readOwnDisplayName(dataDirectory) ?? known.get(place.name) ?? "",
@@ -74,8 +65,6 @@ export async function gatewayView({ modules, memory, certificate }: PageParts): 
     ownerCode: await modules.household.files.firstCode().catch(() => null),
     meters: meters.map(({ role, serial }) => ({ role, serial })),
     contact: memory.contact,
-    backup: backup && { madeAtMs: backup.madeAtMs },
-    backupCodeStart: code && firstGroupOf(code),
     keyFiles: memory.keyFiles,
     hotspot: await modules.wifi.hotspot(),
     clock: { nowMs: clock.nowMs(), isSet: (await clock.isSet()) && agent?.isClockSet !== false },

@@ -3,7 +3,6 @@
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
 import type { Audit } from "../../app/access/audit.ts";
 import { setLoginTimes } from "../../app/access/installerAccess.ts";
-import { forgetBackupCode } from "../../app/backup/backupCodeFile.ts";
 import { Turns } from "../../base/turns.ts";
 import {
   deviceKeyHash,
@@ -240,7 +239,8 @@ export class Owner {
     await this.#sessions.end(({ role }) => role === "setup");
 
     // Until the first password, a setup session could read the backup code.
-    if ((await this.#files.choices()).password === null) await forgetBackupCode(this.#files.dataDirectory);
+    if ((await this.#files.choices()).password === null)
+      await this.#files.choose({ keptBackupCodeHash: undefined });
 
     await this.#files.choosePassword({ ...others, password: { salt, hash }, setupReadsFromMs: null });
     await this.#sessions.end(({ role }) => role === "owner");

@@ -2,6 +2,7 @@
 
 import { type Context, Hono } from "hono";
 import type * as z from "zod";
+import { validBackupCode } from "../../app/access/ownBackupCode.ts";
 import { addKey, allowHttp, type OwnerAccess, removeKey } from "../../app/access/ownerAccess.ts";
 import { hasAccounts } from "../../config/stored/accountsFiles.ts";
 import { scopeOfHash } from "../../config/stored/ownerFiles.ts";
@@ -142,6 +143,7 @@ async function stateOf(context: Context, parts: PageParts, session?: Session | n
     asksLoginTimes: await parts.owner.asksLoginTimes(),
     ...(isOwn && {
       hasRecoveryCode: recoveryHash !== null,
+      needsBackupCode: (await validBackupCode(modules.household.files)) === null,
       hasMadeAdminKey: parts.memory.keyFiles.length > 0,
       keepsAccounts: hasAccounts(modules.dataDirectory),
     }),

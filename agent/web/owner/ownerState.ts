@@ -17,6 +17,8 @@ export type OwnerState = {
   readonly asksLoginTimes?: boolean;
   /** Present only for the owner. */
   readonly hasRecoveryCode?: boolean;
+  /** True until the household has kept a backup code of its own. Present only for the owner. */
+  readonly needsBackupCode?: boolean;
   /** True if this gateway has kept accounts. Present only for the owner. */
   readonly keepsAccounts?: boolean;
   /** True if the admin key or a spare key was created on this gateway. Present only for the owner. */

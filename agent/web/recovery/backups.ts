@@ -3,20 +3,15 @@
 import { randomBytes } from "node:crypto";
 import type { ServerResponse } from "node:http";
 import type { Context } from "hono";
-import { keepBackupCode, storedBackupCode } from "../../app/backup/backupCodeFile.ts";
 import { accountsPaths } from "../../app/backup/fullContents.ts";
 import { type BackupLedger, type PreparedBackup, prepareBackup } from "../../app/backup/makeBackup.ts";
 import { agentSource } from "../../app/ledger/source.ts";
 import { hasKnownRevisions } from "../../config/stored/accountsFiles.ts";
-import { keepBackupRecord } from "../../config/stored/backupRecordFile.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
-import { fromHex, toHex } from "../../core/bytes.ts";
-import { BACKUP_CODE_BYTES, backupCodeOf, firstGroupOf } from "../../core/membership/backupCode.ts";
-import { encryptPassphrase, PASSPHRASE_SECRET_BYTES } from "../../core/membership/sealedPassphrase.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
 import { attachAs } from "../attachment.ts";
 import type { PageParts } from "../pageParts.ts";
-import type { BackupRequest } from "./recoveryRequests.ts";
+import { sealFor } from "./backupCodes.ts";
 import { ownConfig } from "./recoveryView.ts";
 import type { OfferedBackup } from "./recoveryViews.ts";
 
@@ -43,12 +38,11 @@ export class Backups {
   }
 
   /** Prepares a backup, and returns its code encrypted for the browser. */
-  offer({ isNewCode, phoneKey }: BackupRequest): Promise<OfferedBackup> {
+  offer(code: string, phoneKey: string): Promise<OfferedBackup> {
     const { modules, installer } = this.#parts;
     return installer.inTurn(async () => {
       const own = ownConfig(modules);
       const ledger = await this.#ledger();
-      const code = await this.#code(isNewCode);
       const { nowMs } = modules.clock;
       const backup = await prepareBackup({ ...modules.recovery, ...own, nowMs });
       const ticket = randomBytes(TICKET_BYTES).toString("hex");
@@ -60,19 +54,8 @@ export class Backups {
         write: () => backup.write(code, ledger),
       };
       const sealedCode = sealFor(phoneKey, code);
-      return { ticket, isFull: ledger !== null, codeStart: firstGroupOf(code), sealedCode };
+      return { ticket, isFull: ledger !== null, sealedCode };
     });
-  }
-
-  /**
-   * Returns the backup code for the handover sheet, encrypted for a browser. It is null if none is stored.
-   *
-   * @param mayCreate creates a missing code, so that the household's sheet also opens later backups
-   */
-  async sealedCode(phoneKey: string, mayCreate: boolean): Promise<string | null> {
-    if (mayCreate) await this.#parts.installer.inTurn(() => this.#code(false));
-    const code = storedBackupCode(this.#parts.modules.dataDirectory);
-    return code && sealFor(phoneKey, code);
   }
 
   /** @throws AccountsError `PAGE_JOB_GONE`, `PAGE_BUSY` */
@@ -98,17 +81,9 @@ export class Backups {
     return context.body(this.#streamOf(first.done ? new Uint8Array() : first.value, file, outgoing));
   }
 
-  async #code(isNew: boolean): Promise<string> {
-    const { dataDirectory } = this.#parts.modules;
-    const stored = isNew ? null : storedBackupCode(dataDirectory);
-    const code = stored ?? backupCodeOf(randomBytes(BACKUP_CODE_BYTES));
-    if (stored === null) await this.#unlessDiskFailed(keepBackupCode(dataDirectory, code));
-    return code;
-  }
-
   /** A failure ends the connection, so that the browser does not keep a part of the file as if it were complete. */
   #streamOf(first: Uint8Array, rest: ReturnType<Offer["write"]>, outgoing: ServerResponse): ReadableStream {
-    const { dataDirectory, logger } = this.#parts.modules;
+    const { logger } = this.#parts.modules;
     return new ReadableStream({
       start: (stream) => stream.enqueue(first),
       pull: async (stream) => {
@@ -116,7 +91,6 @@ export class Backups {
           const next = await rest.next();
           if (outgoing.destroyed) return;
           if (!next.done) return stream.enqueue(next.value);
-          await this.#unlessDiskFailed(keepBackupRecord(dataDirectory, next.value.record));
           stream.close();
         } catch (error) {
           logger.error("page.backup.failed", error);
@@ -144,13 +118,4 @@ export class Backups {
     }
     return { source, context: await site.street() };
   }
-
-  /** A disk that has become read-only is a good reason for a backup, so it must not prevent one. */
-  #unlessDiskFailed(write: Promise<void>): Promise<void> {
-    return write.catch((error: unknown) => this.#parts.modules.logger.error("page.backup.unrecorded", error));
-  }
-}
-
-function sealFor(phoneKey: string, code: string): string {
-  return toHex(encryptPassphrase(code, fromHex(phoneKey), randomBytes(PASSPHRASE_SECRET_BYTES)));
 }

@@ -13,9 +13,11 @@ const MAX_IBANS = 16;
 const { passphrase } = admitRequest.shape;
 const id = z.hex().max(64);
 
-export const codeRequest = inviteRequest.pick({ phoneKey: true }).extend({ password: passphrase.optional() });
-export const backupRequest = codeRequest.extend({ isNewCode: z.boolean() });
-export type BackupRequest = z.infer<typeof backupRequest>;
+export const backupRequest = inviteRequest
+  .pick({ phoneKey: true })
+  .extend({ password: passphrase.optional() });
+export const codeRequest = backupRequest.extend({ isNewCode: z.boolean().optional() });
+export const shownRequest = z.strictObject({ codeStart: z.string().length(4), isKept: z.boolean() });
 
 const count = z
   .string()

@@ -20,6 +20,7 @@ import {
   nameRequest,
   passphraseRequest,
   restoreRequest,
+  shownRequest,
   uploadQuery,
 } from "./recoveryRequests.ts";
 
@@ -62,37 +63,23 @@ export function recoveryRoutes(parts: PageParts): Hono {
 
 function serveBackups(app: Hono, parts: PageParts): void {
   const backups = once(async () => new (await import("./backups.ts")).Backups(parts));
-  const hasPassword = async () => (await parts.modules.household.files.choices()).password !== null;
-  // A backup contains the gateway's keys. Without a password, only a setup session gets this far.
-  const refusalOf = async (context: Context, password: string | undefined) => {
-    if (!(await hasPassword())) return null;
-    const typed = password === undefined ? "" : await parts.secrets.field(context, "password");
-    const verdict = await parts.owner.checkPassword(typed, clientOf(context));
-    if (verdict.kind === "open") return null;
-    return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", parts.modules.logger);
-  };
-  app.post(
-    "/backup",
-    withValidBody(backupRequest, async (context, asked) => {
-      const refusal = await refusalOf(context, asked.password);
-      if (refusal !== null) return refusal;
-      const offered = await (await backups()).offer(asked);
-      if (asked.isNewCode) await auditOf(context, parts)({ action: "backup-code-created" });
-      await auditOf(context, parts)({ action: "backup-made" });
-      return context.json(offered);
-    }),
-  );
+  const codes = once(async () => new (await import("./backupCodes.ts")).BackupCodes(parts));
+  serveWithPassword(app, parts, "/backup", backupRequest, async ({ phoneKey }, context) => {
+    const offered = await (await backups()).offer((await codes()).forFile(), phoneKey);
+    await auditOf(context, parts)({ action: "backup-made" });
+    return offered;
+  });
   app.get("/backup/:ticket", async (context) => (await backups()).download(context));
-  app.post(
-    "/code",
-    withValidBody(codeRequest, async (context, { phoneKey, password }) => {
-      const isProtected = await hasPassword();
-      if (isProtected && password === undefined) return context.json({ sealedCode: null });
-      const refusal = await refusalOf(context, password);
-      if (refusal !== null) return refusal;
-      return context.json({ sealedCode: await (await backups()).sealedCode(phoneKey, isProtected) });
-    }),
-  );
+
+  serveWithPassword(app, parts, "/code", codeRequest, async ({ phoneKey, isNewCode = false }) => {
+    const { sealFor } = await import("./backupCodes.ts");
+    return { sealedCode: sealFor(phoneKey, await (await codes()).forSheet(isNewCode)) };
+  });
+  serve(app, "/code/shown", shownRequest, async ({ codeStart, isKept }, context) => {
+    // An installer must not be able to make its own code count as the household's.
+    const isHouseholds = isKept && (await isOwner(context, parts));
+    await (await codes()).shown(codeStart, isHouseholds, auditOf(context, parts));
+  });
 }
 
 function serveKeys(app: Hono, parts: PageParts): void {
@@ -138,6 +125,26 @@ function serve<Asked>(
     path,
     withValidBody(schema, async (context, asked) => context.json((await act(asked, context)) ?? null)),
   );
+}
+
+/** A backup contains a gateway's keys, so a session is enough only while the household has no password. */
+function serveWithPassword<Asked extends { readonly password?: string | undefined }>(
+  app: Hono,
+  parts: PageParts,
+  path: string,
+  schema: z.ZodType<Asked>,
+  act: (asked: Asked, context: Context) => Promise<unknown>,
+): void {
+  const answer = async (context: Context, asked: Asked) => {
+    if ((await parts.modules.household.files.choices()).password !== null) {
+      const typed = asked.password === undefined ? "" : await parts.secrets.field(context, "password");
+      const verdict = await parts.owner.checkPassword(typed, clientOf(context));
+      if (verdict.kind !== "open")
+        return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", parts.modules.logger);
+    }
+    return context.json(await act(asked, context));
+  };
+  app.post(path, withValidBody(schema, answer));
 }
 
 function only(parts: PageParts, hasRole: typeof isOwner): MiddlewareHandler {

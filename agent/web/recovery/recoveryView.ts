@@ -2,8 +2,6 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
-import type { HoldersView } from "../../api/treasurer.ts";
 import { StoredAccounts } from "../../app/accounts/treasury/storedAccounts.ts";
 import { storedBackupCode } from "../../app/backup/backupCodeFile.ts";
 import { recoveryFacts } from "../../app/backup/recoveryFacts.ts";
@@ -16,19 +14,11 @@ import type { PageModules } from "../pageModules.ts";
 import type { PageParts } from "../pageParts.ts";
 import type { RecoveryView, TreasuryView } from "./recoveryViews.ts";
 
-/** Asking the neighbours for their copy can take minutes, so a request waits only this long for the answer. */
-const HOLDERS_WAIT_MS = 4_000;
-/** Pages poll the view, so the neighbours are asked at most this often. */
-const HOLDERS_KEPT_MS = 30_000;
-
-type Holders = Promise<HoldersView>;
-const askedHolders = new WeakMap<PageModules, { readonly atMs: number; readonly answer: Holders }>();
-
 export async function recoveryView({ modules, memory }: PageParts): Promise<RecoveryView> {
-  const agent = { ...modules.recovery.agent(), copyHolders: () => recentHolders(modules) };
+  const agent = modules.recovery.agent();
   const code = storedBackupCode(modules.dataDirectory);
   const status = await agent.status().catch(() => null);
-  const facts = await recoveryFacts(ownConfig(modules).config, agent, modules.clock.nowMs());
+  const facts = await recoveryFacts(ownConfig(modules).config, agent);
   return {
     ...facts,
     codeStart: code && firstGroupOf(code),
@@ -75,16 +65,4 @@ async function treasuryView({ recovery, dataDirectory }: PageModules): Promise<T
     lastBill: newest.lastBill,
     isUnreconciled: existsSync(join(dataDirectory, UNRECONCILED_FILE)),
   };
-}
-
-function recentHolders(modules: PageModules): Holders {
-  let asked = askedHolders.get(modules);
-  if (asked === undefined || performance.now() - asked.atMs > HOLDERS_KEPT_MS) {
-    asked = { atMs: performance.now(), answer: modules.recovery.agent().copyHolders("one") };
-    askedHolders.set(modules, asked);
-  }
-  const late = sleep(HOLDERS_WAIT_MS, { schema: "edso.accounts-holders/1", names: [] } as const, {
-    ref: false,
-  });
-  return Promise.race([asked.answer, late]);
 }

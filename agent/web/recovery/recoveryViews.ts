@@ -36,7 +36,6 @@ export type TreasuryView = {
 export type OfferedBackup = {
   readonly ticket: string;
   readonly isFull: boolean;
-  readonly codeStart: string;
   readonly sealedCode: string;
 };
 

@@ -2,12 +2,13 @@
 
 import { randomBytes } from "node:crypto";
 import { existsSync, watch } from "node:fs";
-import { appendFile, cp, mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { cp, mkdir, readdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { createKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { listAudit } from "../../../agent/app/access/audit.ts";
+import { newBackupCode, storedBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
 import { restoringPaths } from "../../../agent/app/backup/stagedRestore.ts";
 import { recoveryAdvice } from "../../../agent/app/doctor/recoveryAdvice.ts";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
@@ -19,7 +20,7 @@ import { openCode, phoneKey } from "../../../agent/ui/backup/sealedCode.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { eventually } from "../../support/base/until.ts";
 import { enrolmentOf, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
-import { PASSWORD } from "../../support/web/accessWorld.ts";
+import { ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
 import { overTls } from "../../support/web/overNetwork.ts";
 import { OWN_CODE } from "../../support/web/pageWorld.ts";
 import { installerAt, keysWith, withGatewayPage } from "../../support/web/recoveryWorld.ts";
@@ -43,10 +44,10 @@ async function gatewayIn(directory: string): Promise<string> {
   return directory;
 }
 
-test("a backup and its code need the password once there is one, which replaces the installer's code", () =>
+test("a backup and its code need the password once there is one", () =>
   withTemporaryDirectory(async (directory) =>
     withGatewayPage(await gatewayIn(directory), {}, async ({ url }) => {
-      const { browser, get, post, backUp, fetchRoute, sendPiece } = await installerAt(url);
+      const { browser, post, backUp, fetchRoute, sendPiece } = await installerAt(url);
       const onSheet = async () => openCode((await post("code", {}, { phoneKey })).sealedCode);
       const first = await backUp();
       assert.match(first.code ?? "", /^(\w{4}-){4}\w{4}$/);
@@ -63,15 +64,11 @@ test("a backup and its code need the password once there is one, which replaces 
       const code = await new OwnerFiles(directory, randomBytes).newCode();
       await browser.send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
       for (const secrets of [{}, { password: "another password" }])
-        assert.is((await post("backup", secrets, { phoneKey, isNewCode: true })).code, "PAGE_PASSWORD_WRONG");
-      assert.equal([await onSheet(), (await get()).gaps], [null, ["code"]]);
-      const own = await backUp({ password: PASSWORD });
-      assert.ok(own.code !== null && own.code !== first.code);
-      assert.equal([(await get()).codeStart, (await get()).gaps], [own.code?.slice(0, 4), []]);
-      const renewed = await backUp({ password: PASSWORD }, true);
-      assert.ok(renewed.code !== null && renewed.code !== own.code);
+        for (const route of ["backup", "code"])
+          assert.is((await post(route, secrets, { phoneKey })).code, "PAGE_PASSWORD_WRONG");
+      await backUp({ password: PASSWORD });
       assert.is((await (await fetchRoute("backup/00")).json()).code, "PAGE_JOB_GONE");
-      assert.is((await listAudit(directory)).filter(({ action }) => action === "backup-made").length, 3);
+      assert.is((await listAudit(directory)).filter(({ action }) => action === "backup-made").length, 2);
     }),
   ));
 
@@ -106,12 +103,14 @@ test("a restore brings the certificate back, and only the restoring browser keep
 test("the code on a sheet opens later backups, and only the present password fetches it, within the lockout", () =>
   withTemporaryDirectory(async (directory) =>
     withGatewayPage(await gatewayIn(directory), {}, async ({ url }) => {
-      const { browser, post, backUp } = await installerAt(url);
+      const { browser, post, backUp, showCode } = await installerAt(url);
       const ask = (password: string) => post("code", { password }, { phoneKey });
       const sheetWith = async (password: string) => {
         const code = await new OwnerFiles(directory, randomBytes).newCode();
         await browser.send(url, "owner/claim", { code, password }, { isOpen: false });
-        return openCode((await ask(password)).sealedCode);
+        const printed = openCode((await ask(password)).sealedCode)!;
+        await showCode(printed, true);
+        return printed;
       };
       const printed = await sheetWith(PASSWORD);
       assert.is((await backUp({ password: PASSWORD })).code, printed);
@@ -127,37 +126,59 @@ test("the code on a sheet opens later backups, and only the present password fet
     }),
   ));
 
-test("a backup is out of date by what has changed since its download, and the doctor says the same", () =>
+test("a code is stored only once it is shown, and the household replaces every code that it has not kept", () =>
   withTemporaryDirectory(async (directory) =>
     withGatewayPage(await gatewayIn(directory), {}, async ({ url }) => {
-      const { get, post, backUp } = await installerAt(url);
-      const charter = async () => ({ rules: { inForce: { edition: 6 } }, gridAdmin: { successor: null } });
+      const { browser, post, showCode } = await installerAt(url);
+      const ask = async (secrets = {}, isNewCode = false) =>
+        openCode((await post("code", secrets, { phoneKey, isNewCode })).sealedCode)!;
+      const state = async () => [
+        storedBackupCode(directory),
+        (await browser.ask(url, "owner")).body.needsBackupCode,
+      ];
       const access = {
-        agentClient: () => ({ charter, treasurer: async () => ({ treasurer: null }) }),
-        nowMs: Date.now,
+        agentClient: () => ({ charter: () => Promise.reject(new Error("no agent")) }),
       } as never;
-      const config = join(directory, "edso.yaml");
       const advice = async () =>
-        (await recoveryAdvice(loadConfig(config, {}), access)).map(({ code }) => code);
-      await post("backup", {}, { phoneKey, isNewCode: false });
-      assert.equal([(await get()).backup, await advice()], [null, ["BACKUP_MISSING", "SPARE_KEY_MISSING"]]);
-      await backUp();
-      await appendFile(config, "openPort: true\n");
-      assert.equal([(await get()).gaps, await advice()], [[], ["SPARE_KEY_MISSING"]]);
-      const changes = {
-        keys: () => writeFile(join(directory, "keys", "meter-1.key"), "00"),
-        meters: () => writeFile(config, CONFIG.replace("101", "102")),
-        epoch: () => appendFile(join(directory, "genesis.cbor"), "0"),
-        accounts: () => writeFile(join(directory, "bill.yaml"), "issuer: Elm Street\n"),
-        ledger: () => writeFile(join(directory, "points.tx"), ""),
-      };
-      for (const [at, change] of Object.values(changes).entries()) {
-        await change();
-        assert.equal((await get()).gaps, Object.keys(changes).slice(0, at + 1));
-      }
-      assert.is((await advice())[0], "BACKUP_OUTDATED");
-      const ofSite = await post("backup", {}, { phoneKey, isNewCode: false });
-      assert.is(ofSite.code, "API_UNREACHABLE", "a site's backup is never made without its ledger");
+        (await recoveryAdvice(loadConfig(join(directory, "edso.yaml"), {}), access)).map(({ code }) => code);
+
+      const installers = await ask();
+      assert.equal([storedBackupCode(directory), await advice()], [null, ["BACKUP_CODE_MISSING"]]);
+      await showCode(installers);
+      assert.equal([storedBackupCode(directory), await advice()], [installers, []]);
+
+      // Release 0.5.0 left the same files behind after the first password.
+      const code = await new OwnerFiles(directory, randomBytes).newCode();
+      await browser.send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
+      await (await installerAt(url)).showCode(installers, true);
+      assert.equal(await state(), [installers, true], "a setup session cannot keep a code for the household");
+
+      const unseen = await ask({ password: PASSWORD });
+      const own = await ask({ password: PASSWORD });
+      assert.is(await showCode(unseen), "PAGE_JOB_GONE");
+      await showCode(own);
+      assert.equal(await state(), [own, true]);
+      await showCode(own, true);
+      assert.equal([await state(), await ask({ password: PASSWORD })], [[own, false], own]);
+
+      const renewed = await ask({ password: PASSWORD }, true);
+      await showCode(renewed, true);
+      assert.equal([await state(), renewed === own], [[renewed, false], false]);
+
+      // A command shows its code to whoever has root, and a reset shows the stored one to the next setup session.
+      const printed = (await ownerCommand(directory, "backup-code", "--new")).trim();
+      assert.equal(
+        [await state(), (await ownerCommand(directory, "backup-code")).trim()],
+        [[printed, true], printed],
+      );
+      await showCode(printed, true);
+      const reset = { code: (await ownerCommand(directory, "reset")).trim(), password: PASSWORD };
+      await browser.send(url, "owner/claim", reset, { isOpen: false });
+      assert.equal(await state(), [printed, true]);
+      assert.is(
+        (await listAudit(directory)).filter(({ action }) => action === "backup-code-created").length,
+        3,
+      );
     }),
   ));
 
@@ -167,6 +188,7 @@ test("a restore refuses bad files, adapts a serial port, writes the genesis last
     const empty = join(root, "new");
     const port = join(root, "ttyNew");
     const statement = randomBytes(2_500_000);
+    await newBackupCode(old);
     await mkdir(join(old, "accounts"));
     await writeFile(join(old, "accounts", "large.json"), statement);
     let file = Buffer.alloc(0);
@@ -215,11 +237,7 @@ test("a restore refuses bad files, adapts a serial port, writes the genesis last
         CONFIG.replace(OLD_PORT, JSON.stringify(port)),
       );
       assert.ok(statement.equals(await readFile(join(empty, "accounts", "large.json"))));
-      const { backup, gaps, codeStart } = await get();
-      assert.equal(
-        [typeof madeAtMs, backup.madeAtMs, gaps, codeStart],
-        ["number", madeAtMs, [], code.slice(0, 4)],
-      );
+      assert.equal([typeof madeAtMs, (await get()).codeStart], ["number", code.slice(0, 4)]);
     });
 
     // The power fails before the restore is committed, and after each entry that it has moved.

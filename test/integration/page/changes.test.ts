@@ -1,4 +1,5 @@
 /** Tests the web UI's list of changes: who sees what, dismissing, and signing again. */
+
 import { randomBytes } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
@@ -21,6 +22,7 @@ import { signPolicy } from "../../support/ledger/testPolicy.ts";
 import { euroPolicy } from "../../support/ledger/testTariff.ts";
 import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 import { enrolmentOf, MemoryStreet, signerOf } from "../../support/streets/memoryStreet.ts";
+import { keptBackupCode } from "../../support/web/keptBackupCode.ts";
 import type { PageWorld } from "../../support/web/pageWorld.ts";
 import { KEY_PASSPHRASE, keyFileOf, withPrices } from "../../support/web/pricesWorld.ts";
 
@@ -248,6 +250,7 @@ function withRefusedPrices(payments: number, act: (world: PageWorld, office: Off
       await submitChanges({ ...signing, sequence: 2 }, paid);
       const code = await new OwnerFiles(world.directory, randomBytes).firstCode();
       await world.send("/page/v1/owner/claim", { code, password: KEY_PASSPHRASE }, { isOpen: true });
+      await keptBackupCode(world.directory);
       await act(world, office);
     },
   );

@@ -104,18 +104,13 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
     await blocks(2);
 
     await writeFile(join(old, "bill.yaml"), ISSUER);
-    assert.equal((await get()).gaps, ["accounts"]);
     const manager = await managerOf(page);
     await manager.make({ kind: "recipient", account: "0002", recipient: RECIPIENT });
     february = (await manager.make(bills(START, MARCH))).bills;
     await blocks(2);
-    // The manager's first password has ended the installer's session, and replaced the backup code.
-    const { gaps, treasury } = await (await installerAt(page.url)).get();
-    assert.equal(
-      [gaps, treasury.standing, treasury.lastBill],
-      [["code"], "current", 6],
-      "the neighbours hold a copy",
-    );
+    // The manager's first password has ended the installer's session.
+    const { treasury } = await (await installerAt(page.url)).get();
+    assert.equal([treasury.standing, treasury.lastBill], ["current", 6]);
   });
   await billed.street.gateway(TREASURER).stop();
   await rm(old, { recursive: true });

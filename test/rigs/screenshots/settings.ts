@@ -1,4 +1,5 @@
 /** The screens of the settings, in both languages, with a fake agent. */
+
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { socketUpdater } from "../../../agent/adapters/systemd/socketUpdater.ts";
@@ -9,6 +10,7 @@ import { PHONE } from "../../support/browser/pageFlaws.ts";
 import { TARIFF } from "../../support/fakes/fakeAgentView.ts";
 import { Browser, ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
 import { withServer } from "../../support/web/apiWorld.ts";
+import { keptBackupCode } from "../../support/web/keptBackupCode.ts";
 import { householdIn, withPage } from "../../support/web/pageWorld.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 
@@ -51,6 +53,7 @@ export function settings(browser: Chromium, shots: Screenshots): Promise<void> {
           view.money.tariff = async () => ({ ...TARIFF, currency: "EUR" });
           const code = await ownerCommand(directory, "code");
           await new Browser().send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
+          await keptBackupCode(directory);
           await writeFile(join(directory, "edso.yaml"), CONFIG);
           await writeFile(join(directory, "password"), "stored\n");
           for (const [locale, suffix] of [

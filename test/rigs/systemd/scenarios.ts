@@ -112,7 +112,7 @@ async function restore(gateway: Gateway, notes: Notes): Promise<void> {
     const file = await phone.saveDownload(gateway.work);
     return {
       file,
-      code: await phone.evaluate("document.querySelector('.notice .invitation').textContent"),
+      code: await phone.evaluate("document.querySelector('.backup-code').textContent"),
       ...(await gateway.json("status")),
     };
   });

@@ -15,6 +15,7 @@ import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
 import { EdsoProcess, TRUSTED_CLOCK } from "../processes/edsoProcess.ts";
 import { type SteppedStreet, withSteppedStreet } from "../processes/steppedStreet.ts";
 import { Browser, PASSWORD } from "../web/accessWorld.ts";
+import { keptBackupCode } from "../web/keptBackupCode.ts";
 import type { Chromium, Tab } from "./chromium.ts";
 import { giveAdminKey } from "./giveAdminKey.ts";
 import { PHONE } from "./pageFlaws.ts";
@@ -97,6 +98,7 @@ export async function startPage(data: string, pages: EdsoProcess[]): Promise<num
   await page.logged("page.listening");
   const secrets = { code: await new OwnerFiles(data, randomBytes).newCode(), password: PASSWORD };
   await new Browser().send(`http://127.0.0.1:${port}`, "owner/claim", secrets, { isOpen: false });
+  await keptBackupCode(data);
   return port;
 }
 

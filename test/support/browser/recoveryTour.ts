@@ -114,7 +114,7 @@ async function endSetup({ tab, t, w, street, take }: Visit): Promise<Kept> {
     await tab.evaluate("document.querySelector('summary').getBoundingClientRect().bottom < innerHeight"),
   );
   await take("setup-end");
-  const code = await tab.page.locator(".backup-code").innerText();
+  const code = (await tab.page.textContent(".backup-code[aria-busy=false]")) ?? "";
   await tab.press(t.keys.create);
   const spareKey = await download(t.keys.download);
   const sparePassphrase = await shownCode();
@@ -148,7 +148,10 @@ async function setPassword({ tab, w, door, take, go }: Visit, code: string): Pro
   await tab.sees(w.sheet.fingerprint("").trim());
   await take("sheet");
   await printsTwoPages(tab);
-  return tab.page.locator(".sheet .code").allInnerTexts();
+  const codes = await tab.page.locator(".sheet .code").allInnerTexts();
+  await tab.press(door.newCode.done);
+  await tab.page.locator(".recovery").waitFor({ state: "detached" });
+  return codes;
 }
 
 /** Returns the household's backup code. */
@@ -166,19 +169,17 @@ async function resetPassword(visit: Visit, kept: Kept): Promise<string> {
 }
 
 /** The household has a password and the street has accounts, so this backup needs the one and contains the other. */
-async function backUpLater({ tab, t, advice, street, take, go }: Visit, kept: Kept): Promise<string> {
+async function backUpLater({ tab, t, street, take, go }: Visit, kept: Kept): Promise<string> {
   await street.stepUntil(HOME, async (agent) => (await agent.charter()).regulator.successor);
   await street.run(`street recipient 0001 --name Recipient --data ~/${HOME}`);
   await go("#/backup");
-  await tab.sees(advice.gaps.accounts);
+  await tab.sees(t.backup.make);
   await take("backup");
   await tab.does([t.backup.password, PASSWORD], t.backup.make);
   await tab.sees(t.backup.full);
   await tab.press(t.backup.download);
   const file = await tab.saveDownload(street.path("laptop"));
-  await tab.sees(t.backup.done);
-  const text: string = await tab.evaluate("document.body.innerText");
-  assert.equal([text.includes(kept.code), text.includes(advice.outdated)], [true, false]);
+  await tab.sees(kept.code);
   await take("backup-download");
   return file;
 }

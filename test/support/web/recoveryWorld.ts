@@ -73,6 +73,8 @@ export async function installerAt(url: string) {
     });
   const sendPiece = async (piece: Uint8Array, at: number, size: number): Promise<string | undefined> =>
     (await (await fetchRoute(`restore/upload?at=${at}&size=${size}`, piece)).json()).code;
+  const showCode = async (code: string, isKept = false): Promise<string | undefined> =>
+    (await post("code/shown", {}, { codeStart: code.slice(0, 4), isKept }))?.code;
   const ended = async (answer: { readonly code?: string }): Promise<RestoreView> => {
     if (answer.code !== undefined) return { kind: "failed", code: answer.code };
     await eventually(
@@ -87,11 +89,14 @@ export async function installerAt(url: string) {
     post,
     fetchRoute,
     sendPiece,
-    async backUp(secrets: Record<string, string> = {}, isNewCode = false) {
-      const offer = await post("backup", secrets, { phoneKey, isNewCode });
+    showCode,
+    async backUp(secrets: Record<string, string> = {}) {
+      const offer = await post("backup", secrets, { phoneKey });
       assert.is(offer.code, undefined);
       const file = Buffer.from(await (await fetchRoute(`backup/${offer.ticket}`)).arrayBuffer());
-      return { file, code: openCode(offer.sealedCode), isFull: offer.isFull as boolean };
+      const code = openCode(offer.sealedCode)!;
+      assert.is(await showCode(code), undefined);
+      return { file, code, isFull: offer.isFull as boolean };
     },
     async open(file: Uint8Array, passphrase: string): Promise<RestoreView> {
       for (let at = 0; at < file.length; at += PIECE_BYTES) {

@@ -55,7 +55,7 @@ export async function planDeletion(
     msg`The treasurer's gateway is now ${gatewayText(street, successor)}.`,
     msg`This deletes the names, addresses, bank details, bills, SEPA files and billing details from this gateway. It cannot be undone.`,
     msg`Your own statements and bills stay.`,
-    msg`Your backups still have the accounts. Make a new backup, and delete the earlier ones.`,
+    msg`The backups that you have downloaded still have the accounts, so delete them.`,
   ];
   return { preview: { effects, doubts }, commit };
 }

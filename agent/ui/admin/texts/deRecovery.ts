@@ -11,9 +11,8 @@ export const deRecovery: typeof enRecovery = {
   unavailable: "Das Gateway antwortet nicht. Während einer Wiederherstellung startet es bis zu zweimal neu.",
   notNeeded: "Ihre Gemeinschaft braucht keine Wiederherstellung. Diese Seite hilft, wenn die Abrechnung stillsteht, weil Gateways dauerhaft verloren sind.",
   recovered: "Ihre Gemeinschaft wurde wiederhergestellt.",
-  afterwards: "Die gespeicherten Messwerte werden abgerechnet, sobald genügend Gateways online sind. Erstellen Sie eine neue Sicherung dieses Gateways. Die Verwaltung erfasst den Auszug weiterer Haushalte, die gegangen sind, und signiert noch wartende Änderungen erneut.",
+  afterwards: "Die gespeicherten Messwerte werden abgerechnet, sobald genügend Gateways online sind. Die Verwaltung erfasst den Auszug weiterer Haushalte, die gegangen sind, und signiert noch wartende Änderungen erneut.",
   health: "Status öffnen",
-  backup: "Sicherung öffnen",
   stages: {
     none: () => `Die Abrechnung steht still. ${STOPPED}`,
     withdrawn: () => `Die Verwaltung hat die Anfrage zur Wiederherstellung zurückgezogen. ${STOPPED}`,

@@ -13,9 +13,8 @@ export const enRecovery = {
   unavailable: "The gateway is not responding. It restarts up to twice during a recovery.",
   notNeeded: "Your street does not need a recovery. This screen helps when settlement has stopped because gateways are permanently lost.",
   recovered: "Your street has been recovered.",
-  afterwards: "The saved readings are settled as soon as enough gateways are online. Make a new backup of this gateway. The administrator moves out any other home that has left, and signs again any change that was still waiting.",
+  afterwards: "The saved readings are settled as soon as enough gateways are online. The administrator moves out any other home that has left, and signs again any change that was still waiting.",
   health: "Open Health",
-  backup: "Open Backup",
   stages: {
     none: () => `Settlement has stopped. ${STOPPED}`,
     withdrawn: () => `The administrator has withdrawn the request for a recovery. ${STOPPED}`,

@@ -4,27 +4,25 @@ import type { en } from "./en.ts";
 export const de: typeof en = {
   backup: {
     title: "Sicherung",
-    lead: "Mit einer Sicherung ersetzt eine neue SD-Karte dieses Gateway in wenigen Minuten. Das Gateway misst während der Sicherung weiter.",
-    last: (date) => `Die letzte Sicherung ist vom ${date}.`,
-    undated: "Dieses Gateway wurde aus einer Sicherung ohne Datum wiederhergestellt.",
+    lead: "Mit einer Sicherung und ihrem Code ersetzt eine neue SD-Karte ein Gateway in wenigen Minuten.",
     password: "Ihr Passwort",
-    passwordHint:
-      "Eine Sicherung enthält die Schlüssel des Gateways und braucht deshalb das Passwort des Haushalts.",
-    usesCode: (start) =>
-      `Die Datei lässt sich nur mit dem Sicherungscode öffnen, der mit ${start} beginnt. Prüfen Sie, ob Sie ihn noch haben.`,
-    newCode: "Neuen Sicherungscode verwenden. Frühere Dateien behalten ihren Code.",
+    passwordMissing: "Geben Sie Ihr Passwort ein.",
+    own: "Eine eigene Datei",
     make: "Sicherung erstellen",
     code: "Sicherungscode",
-    codeOnSheet: "Die Datei lässt sich nur mit diesem Code öffnen. Er wird mit dem Übergabeblatt gedruckt.",
-    checkSheet:
-      "Die Datei lässt sich nur mit diesem Code öffnen. Notieren Sie ihn, falls auf Ihrem Blatt mit dem Sicherungscode ein anderer steht.",
+    codeText: "Die Datei lässt sich nur mit diesem Code öffnen. Bewahren Sie beide getrennt auf.",
     full: "Diese Sicherung enthält auch das Kontobuch und die Konten. Das Herunterladen kann deshalb einige Minuten dauern.",
     download: "Sicherung herunterladen",
-    done: "Das Gateway hat die ganze Sicherung gesendet. Bewahren Sie die Datei getrennt von ihrem Code auf.",
     restore:
       "Eine Sicherung stellen Sie in der Einrichtung eines neuen Gateways wieder her. Ein Gateway, das zu einer Gemeinschaft gehört, nimmt keine an.",
     keys: "Admin-Schlüssel und Ersatzschlüssel",
     accounts: "Konten der Gemeinschaft übernehmen",
+  },
+  code: {
+    title: "Ihr Sicherungscode",
+    begins: (start) => `Ihr Code beginnt mit ${start}.`,
+    replace: "Code ersetzen, weil er verloren ist oder jemand anderes ihn gesehen hat",
+    show: "Code anzeigen",
   },
   alone: {
     title: "Das Gateway sucht seine Nachbarn",
@@ -183,7 +181,11 @@ export const de: typeof en = {
       "Warten Sie, bis die Bank sie ausgeführt oder gelöscht hat, und importieren Sie die Kontoauszüge. Sonst könnte ein Haushalt doppelt belastet werden.",
     reconciled: "Ich habe die Kontoauszüge importiert",
   },
-  complete: { admin: "Verwaltung", settings: "Einstellungen" },
+  complete: {
+    admin: "Verwaltung",
+    settings: "Einstellungen",
+    code: "Diesen Sicherungscode braucht der Haushalt, wenn das Gateway ausfällt. Er wird mit dem Übergabeblatt gedruckt.",
+  },
   refusals: {
     BACKUP_FOREIGN:
       "Das ist keine Sicherung eines Gateways. Wählen Sie eine Datei mit der Endung .backup oder .backup.txt.",

@@ -3,26 +3,25 @@
 export const en = {
   backup: {
     title: "Backup",
-    lead: "With a backup, a new SD card takes this gateway’s place in a few minutes. The gateway keeps metering while it makes one.",
-    last: (date: string) => `The last backup is from ${date}.`,
-    undated: "This gateway was restored from a backup without a date.",
+    lead: "With a backup and its code, a new SD card takes a gateway’s place in a few minutes.",
     password: "Your password",
-    passwordHint: "A backup contains the gateway’s keys, so it needs the household’s password.",
-    usesCode: (start: string) =>
-      `The file opens only with the backup code that begins with ${start}. Check that you still have it.`,
-    newCode: "Use a new backup code. Earlier files keep their code.",
+    passwordMissing: "Enter your password.",
+    own: "A file of your own",
     make: "Make a backup",
     code: "Backup code",
-    codeOnSheet: "The file opens only with this code. It is printed with the handover sheet.",
-    checkSheet:
-      "The file opens only with this code. Write it down if your sheet with the backup code has another.",
+    codeText: "The file opens only with this code. Keep the two apart.",
     full: "This backup also contains the ledger and the accounts, so the download can take several minutes.",
     download: "Download the backup",
-    done: "The gateway has sent the whole backup. Keep the file apart from its code.",
     restore:
       "To restore a backup, open the setup wizard of a new gateway. A gateway that is in a street accepts none.",
     keys: "Admin key and spare key",
     accounts: "Take over the street’s accounts",
+  },
+  code: {
+    title: "Your backup code",
+    begins: (start: string) => `Your code begins with ${start}.`,
+    replace: "Replace the code, because it is lost or somebody else has seen it",
+    show: "Show the code",
   },
   alone: {
     title: "The gateway is looking for its neighbours",
@@ -172,7 +171,11 @@ export const en = {
       "Wait until the bank has executed or deleted them, and import its statements. Otherwise a household could be debited twice.",
     reconciled: "I have imported the statements",
   },
-  complete: { admin: "Administration", settings: "Settings" },
+  complete: {
+    admin: "Administration",
+    settings: "Settings",
+    code: "The household needs this backup code if the gateway fails. It is printed with the handover sheet.",
+  },
   refusals: {
     BACKUP_FOREIGN:
       "This is not a backup of a gateway. Select a file whose name ends in .backup or .backup.txt.",

@@ -1,20 +1,9 @@
 /** The English advice about backups and the spare admin key. */
 
 export const enAdvice = {
-  missing: "This gateway has no known backup",
-  missingText: "If its SD card fails, the street’s administrator has to admit your home again.",
-  missingOnSite: "If its SD card fails, the building’s readings, accounts and bills are lost.",
-  outdated: "The backup is out of date",
-  gaps: {
-    keys: "The gateway’s keys have changed.",
-    meters: "The meters have changed.",
-    epoch: "The street has been recovered since.",
-    accounts: "The accounts have changed, and no other gateway has a copy.",
-    neighbours: "It does not record that other gateways have joined.",
-    code: "It does not open with the backup code that came with your password.",
-    ledger: "This building has no full backup from the last 7 days.",
-  },
-  backUp: "Make a backup",
+  noCode: "You have no backup code of your own yet",
+  noCodeText: "You need it to restore this gateway if its SD card fails.",
+  open: "Open Backup",
   noSpare: "The street has no spare admin key",
   noSpareText:
     "If the admin key is lost, nobody can change prices or add homes. The street’s administrator should create a spare key.",

@@ -189,10 +189,15 @@ export const de: Texts = {
     newCode: {
       title: "Ihr Code für den Notfall",
       lead: (host) => `Ihr Passwort ist gespeichert. Wenn Sie es vergessen, öffnen Sie ${host}, wählen Sie „Passwort vergessen?“ und geben Sie diesen Wiederherstellungscode ein.`,
-      keep: "Drucken Sie beide Blätter einseitig oder notieren Sie ihre Codes. Sie werden nicht erneut angezeigt. Behalten Sie einen früheren Sicherungscode, solange Sie seine Sicherungen aufbewahren.",
+      keep: "Drucken Sie beide Blätter einseitig oder notieren Sie ihre Codes. Der Wiederherstellungscode wird nicht erneut angezeigt.",
       noSheet: "Der Rest Ihres neuen Übergabeblatts konnte nicht geladen werden. Bewahren Sie diesen Code mit dem früheren Blatt auf, und erstellen Sie später unter „Einstellungen“ und „Zugang“ ein neues.",
       print: "Drucken",
       done: "Ich habe den Code aufbewahrt",
+    },
+    backupCode: {
+      title: "Ihr Sicherungscode",
+      lead: () => "Diesen Code brauchen Sie, wenn Ihr Gateway ausfällt. Er ersetzt jeden früheren Sicherungscode.",
+      keep: "Drucken Sie das Blatt oder notieren Sie den Code.",
     },
     passwordHint: "Verwenden Sie mindestens 12 Zeichen. Drei zufällige Wörter sind leicht zu merken und schwer zu erraten.",
     isOpen: "Ansicht ohne Passwort erlauben",

@@ -16,7 +16,7 @@ export const deAccess: typeof enAccess = {
   },
   recovery: {
     title: "Ihr Übergabeblatt",
-    text: "Ein neues Blatt enthält einen neuen Wiederherstellungscode, und ein zweites Blatt Ihren Sicherungscode. Hat jemand anderes die alten Blätter gesehen, ändern Sie stattdessen Ihr Passwort und erstellen Sie eine Sicherung mit neuem Sicherungscode.",
+    text: "Ein neues Blatt enthält einen neuen Wiederherstellungscode, und ein zweites Blatt Ihren Sicherungscode. Hat jemand anderes die alten Blätter gesehen, ändern Sie stattdessen Ihr Passwort und ersetzen Sie den Sicherungscode unter „Sicherung“.",
     password: "Ihr Passwort",
     create: "Neues Blatt erstellen",
   },

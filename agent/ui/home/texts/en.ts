@@ -185,10 +185,15 @@ export const en = {
     newCode: {
       title: "Your recovery code",
       lead: (host: string) => `Your password is saved. If you forget it, open ${host}, select “Forgot password?” and enter this code.`,
-      keep: "Print both sheets single-sided, or write down their codes. They are not shown again. Keep an earlier backup code as long as you keep its backups.",
+      keep: "Print both sheets single-sided, or write down their codes. The recovery code is not shown again.",
       noSheet: "The rest of your new handover sheet could not be loaded. Keep this code with your earlier sheet, and create a new sheet later under Settings and Access.",
       print: "Print",
       done: "I have kept the code",
+    },
+    backupCode: {
+      title: "Your backup code",
+      lead: () => "You need this code if your gateway fails. It takes the place of any earlier backup code.",
+      keep: "Print the sheet, or write down the code.",
     },
     passwordHint: "Use at least 12 characters. Three random words are easy to remember and hard to guess.",
     isOpen: "Allow viewing without a password",

@@ -15,7 +15,7 @@ export const enAccess = {
   },
   recovery: {
     title: "Your handover sheet",
-    text: "A new sheet has a new recovery code, and comes with a second sheet for your backup code. If somebody else has seen the old sheets, change your password instead, and make a backup with a new backup code.",
+    text: "A new sheet has a new recovery code, and comes with a second sheet for your backup code. If somebody else has seen the old sheets, change your password instead, and replace the backup code under Backup.",
     password: "Your password",
     create: "Create a new sheet",
   },

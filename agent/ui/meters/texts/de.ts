@@ -14,8 +14,6 @@ export const de: typeof en = {
   private: "Die Messwerte des Haushalts sind privat",
   readOnly: "Die Zähler lassen sich hier nicht ändern",
   back: "Zurück zu den Zählern",
-  backup: "Erstellen Sie nach jeder Änderung der Zähler eine neue Sicherung.",
-  toBackup: "Zur Sicherung",
   saving: "Wird gespeichert. Das kann eine Minute dauern …",
   roles: { consumption: "Hausverbrauch", generation: "Erzeugung", grid: "Zweirichtungszähler" },
   registers: { consumption: "Verbrauch", generation: "Erzeugung", import: "Bezug", export: "Einspeisung" },
@@ -119,7 +117,7 @@ export const de: typeof en = {
     local: "Das neue Gateway ist im selben lokalen Netz wie dieses",
     next: (name) => `Wählen Sie bei der Einrichtung des neuen Gateways „Ein Gateway ohne Sicherung ersetzen“. Richten Sie die folgenden Zähler mit denselben Aufgaben ein, nennen Sie den Haushalt ${name} und treten Sie mit dieser Einladung bei.`,
     invited: (time) => `Eine Einladung wartet bis ${time} auf das neue Gateway.`,
-    active: "Das neue Gateway ist aktiv. Bitten Sie den Haushalt, eine Sicherung zu erstellen.",
+    active: "Das neue Gateway ist aktiv.",
     back: "Zurück zu den Haushalten",
   },
   refusals: {

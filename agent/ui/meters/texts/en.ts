@@ -11,8 +11,6 @@ export const en = {
   private: "The household’s measurements are private",
   readOnly: "The meters cannot be changed here",
   back: "Back to the meters",
-  backup: "Make a new backup after each change of the meters.",
-  toBackup: "Open the backup page",
   saving: "Saving. This can take a minute …",
   roles: { consumption: "Home consumption", generation: "Generation", grid: "Grid meter" },
   registers: { consumption: "consumed", generation: "generated", import: "import", export: "export" },
@@ -116,7 +114,7 @@ export const en = {
     local: "The new gateway is on the same local network as this one",
     next: (name: string) => `In the new gateway’s setup, choose “Replace a gateway without a backup”. Set up the meters below with the same roles, name the home ${name}, and join with this invitation.`,
     invited: (time: string) => `An invitation is waiting for the new gateway until ${time}.`,
-    active: "The new gateway is active. Ask the household to make a backup.",
+    active: "The new gateway is active.",
     back: "Back to the homes",
   },
   refusals: {

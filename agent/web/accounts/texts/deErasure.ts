@@ -29,7 +29,7 @@ export const deErasure = {
   "The treasurer's gateway is now {0}.": "Die Konten führt jetzt das Gateway von {0}.",
   "This deletes the names, addresses, bank details, bills, SEPA files and billing details from this gateway. It cannot be undone.": "Die Namen, Anschriften, Bankdaten, Rechnungen, SEPA-Dateien und Rechnungsangaben werden von diesem Gateway gelöscht. Das lässt sich nicht rückgängig machen.",
   "Your own statements and bills stay.": "Ihre eigenen Abrechnungen und Rechnungen bleiben.",
-  "Your backups still have the accounts. Make a new backup, and delete the earlier ones.": "Ihre Sicherungen enthalten die Konten weiterhin. Erstellen Sie eine neue Sicherung, und löschen Sie die früheren.",
+  "The backups that you have downloaded still have the accounts, so delete them.": "Ihre heruntergeladenen Sicherungen enthalten die Konten weiterhin. Löschen Sie sie deshalb.",
   "This gateway has left the street, so it cannot check that a neighbour holds a copy.": "Dieses Gateway hat die Gemeinschaft verlassen und kann daher nicht prüfen, ob ein Nachbar eine Kopie hat.",
   "The ledger does not show that the treasurer has taken over everything from this gateway, which has {0} bills and {1} SEPA files. Ask the treasurer whether anything is missing.": "Das Kontobuch zeigt nicht, dass die Kassenführung alles von diesem Gateway übernommen hat. Es hat {0} Rechnungen und {1} SEPA-Dateien. Fragen Sie die Kassenführung, ob etwas fehlt.",
 };

@@ -3,6 +3,7 @@ export const ADMITTED: Readonly<Record<string, string>> = {
   "setup owner": `
     GET /page/v1/recovery, GET /page/v1/recovery/backup/:ticket, GET /page/v1/recovery/keys, POST /page/v1/recovery/alone
     POST /page/v1/recovery/accounts/take-over, POST /page/v1/recovery/backup, POST /page/v1/recovery/code
+    POST /page/v1/recovery/code/shown
     POST /page/v1/recovery/keys/create, POST /page/v1/recovery/keys/name, POST /page/v1/recovery/keys/take-over`,
   owner: "POST /page/v1/recovery/accounts/reconciled",
   setup: `

@@ -135,7 +135,6 @@ backup("a file of format 1 opens, whichever way the passphrase's accents are wri
       "enrolment.cbor",
       "genesis.cbor",
       "keys",
-      "last-backup.json",
       "meter-series.json",
       "mqtt-sensors.json",
       "restored",
