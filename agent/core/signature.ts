@@ -52,6 +52,7 @@ export type SignedType =
   | "bills-request"
   | "bills-response"
   | "treasurer"
+  | "backup-copy"
   | "proposal"
   | "prepare"
   | "commit"

@@ -12,7 +12,7 @@ import type { RecordFiles } from "../../ports/records.ts";
 /** All writes use the same temporary name, so a power cut leaves at most one such file behind. */
 const UNFINISHED = "unfinished";
 
-export function recordFiles(directory: string): RecordFiles {
+export function recordFiles(directory: string, maxBytes = MAX_RECORD_BYTES): RecordFiles {
   const turns = new Turns();
   const failed = (cause: unknown): never => {
     throw new RecordsError("RECORDS_DISK", { directory }, cause);
@@ -28,7 +28,7 @@ export function recordFiles(directory: string): RecordFiles {
   return {
     names: async () => (await readdir(directory).catch(absent)) ?? [],
     // Reads at most one byte more than the maximum, which is enough to detect an oversized file.
-    read: (name) => buffer(createReadStream(join(directory, name), { end: MAX_RECORD_BYTES })).catch(absent),
+    read: (name) => buffer(createReadStream(join(directory, name), { end: maxBytes })).catch(absent),
     write: (name, content) =>
       change((temporary) => replaceDurably(join(directory, name), content, { temporary })),
     remove: (name) =>

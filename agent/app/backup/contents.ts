@@ -111,6 +111,11 @@ export async function keyPaths(dataDirectory: string): Promise<readonly string[]
   return names.flatMap((name) => (KEY_FILE.test(name) ? `${KEYS_DIRECTORY}/${name}` : [])).sort();
 }
 
+/** Returns true for a path that belongs to the first part of a backup. */
+export function isGatewayFile(path: string): boolean {
+  return PATH.test(path);
+}
+
 /** Returns the text of a backup's `edso.yaml`. */
 export function configTextOf({ files }: BackupContents): string {
   return new TextDecoder().decode(files.find(([name]) => name === CONFIG_FILE_NAME)?.[1]);

@@ -28,8 +28,8 @@ export type FilePiece = readonly [path: string, content: Uint8Array];
  * The agent may run during a backup. Daily totals and waiting payments are read before the ledger, so that none is
  * ahead of it or missing from both. Statements and bills are read after it, so that none that it needs is missing.
  */
-const BEFORE_LEDGER = [".", "grid-admin", "accounts/sheets", "accounts/waiting", "records"];
-const AFTER_LEDGER = ["statements", "differences"];
+export const BEFORE_LEDGER = [".", "grid-admin", "accounts/sheets", "accounts/waiting", "records"];
+export const AFTER_LEDGER = ["statements", "differences"];
 const FOLDERS = [...BEFORE_LEDGER.slice(1), ...AFTER_LEDGER].join("|");
 /**
  * The only paths that a backup may contain, so that a restore cannot write anywhere else. Unfinished files
@@ -59,9 +59,9 @@ export async function* encodeFullContents(
   onFile: (path: string) => void,
 ): AsyncGenerator<Uint8Array, void> {
   yield withLength(small);
-  yield* folderRecords(dataDirectory, BEFORE_LEDGER, onFile);
+  yield* pathRecords(dataDirectory, await folderPaths(dataDirectory, BEFORE_LEDGER), onFile);
   yield* fileRecords(LEDGER_EXPORT, ledger);
-  yield* folderRecords(dataDirectory, AFTER_LEDGER, onFile);
+  yield* pathRecords(dataDirectory, await folderPaths(dataDirectory, AFTER_LEDGER), onFile);
   yield* pathRecords(dataDirectory, await accountsPaths(dataDirectory), onFile);
 }
 
@@ -116,19 +116,20 @@ export function readPiece(record: Uint8Array, path: string): FilePiece {
   throw damaged(path, `it contains a file that does not belong to a gateway (${read.code})`);
 }
 
-async function* folderRecords(
+/** Lists the files of these folders that a backup may contain, without the accounts. */
+export async function folderPaths(
   dataDirectory: string,
   folders: readonly string[],
-  onFile: (path: string) => void,
-): AsyncGenerator<Uint8Array, void> {
+): Promise<readonly string[]> {
+  const paths: string[] = [];
   for (const folder of folders) {
     const entries: readonly Dirent[] = await readdir(join(dataDirectory, folder), {
       withFileTypes: true,
     }).catch((cause: unknown) => unlessGone(join(dataDirectory, folder), cause));
-    const paths = entries.filter((entry) => !entry.isDirectory()).map(({ name }) => join(folder, name));
-    const wanted = paths.filter((one) => one !== LEDGER_EXPORT && PATH.test(one) && !ACCOUNTS_PATH.test(one));
-    yield* pathRecords(dataDirectory, wanted.sort(), onFile);
+    const found = entries.filter((entry) => !entry.isDirectory()).map(({ name }) => join(folder, name));
+    paths.push(...found.sort());
   }
+  return paths.filter((one) => one !== LEDGER_EXPORT && PATH.test(one) && !ACCOUNTS_PATH.test(one));
 }
 
 async function* pathRecords(
@@ -164,7 +165,7 @@ async function* fileRecords(
  * Ignores a missing path, because a folder may not exist and the running agent may remove a file. Any other
  * error aborts the backup.
  */
-function unlessGone(path: string, cause: unknown): readonly never[] {
+export function unlessGone(path: string, cause: unknown): readonly never[] {
   const errno = (cause as NodeJS.ErrnoException).code ?? "";
   if (errno === "ENOENT") return [];
   throw new AppError("CLI_FILE_UNREADABLE", { path, errno }, cause);

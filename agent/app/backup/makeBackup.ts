@@ -131,7 +131,7 @@ async function* fullFile(
 }
 
 /** Completes any interrupted change of the accounts, and names their newest entries. */
-async function newestEntries(dataDirectory: string): Promise<string> {
+export async function newestEntries(dataDirectory: string): Promise<string> {
   const own = await readRevision(dataDirectory);
   return `${own.number} ${(await readRevision(join(dataDirectory, COMMUNITY_DIRECTORY))).number}`;
 }
@@ -143,6 +143,11 @@ async function* unlessChanged(
   entries: string,
 ): AsyncGenerator<Uint8Array, void> {
   yield* contents;
+  await refuseIfChanged(dataDirectory, entries);
+}
+
+/** @throws AccountsChangedError unless {@link newestEntries} still returns `entries` */
+export async function refuseIfChanged(dataDirectory: string, entries: string): Promise<void> {
   if ((await newestEntries(dataDirectory)) === entries) return;
   throw new AccountsChangedError("CLI_FILE_UNREADABLE", {
     path: join(dataDirectory, ACCOUNTS_DIRECTORY),

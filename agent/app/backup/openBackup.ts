@@ -1,10 +1,13 @@
 /** Decrypts a backup of any format, without writing anything. */
 
 import { readBackupCode } from "../../core/membership/backupCode.ts";
+import type { CopyHead } from "../../core/records/backupCopy.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { AppError } from "../failures/appError.ts";
 import { type BackupContents, readContents } from "./contents.ts";
+import { copyKeyOf } from "./copyKey.ts";
 import { recordsOf } from "./fullContents.ts";
+import { openCopy } from "./openCopy.ts";
 import { MAX_SEALED_BYTES, unseal } from "./sealedFile.ts";
 import { type CheckedFile, unsealStream } from "./sealedStream.ts";
 import { FORMATS } from "./sealing.ts";
@@ -13,6 +16,8 @@ import { FORMATS } from "./sealing.ts";
 export type OpenedBackup = {
   readonly path: string;
   readonly isFull: boolean;
+  /** Is present if the backup is a copy that the gateway made by itself. */
+  readonly copy?: CopyHead;
   readonly contents: BackupContents;
   /** Reads the records that follow the contents. */
   records(): AsyncGenerator<Uint8Array, void>;
@@ -33,6 +38,9 @@ export function openBackup(file: CheckedFile, typed: string): Promise<OpenedBack
 }
 
 async function openWith(file: CheckedFile, passphrase: string): Promise<OpenedBackup> {
+  if ("copy" in file)
+    return openCopy(file.copy, await copyKeyOf(passphrase, file.copy.index.head), file.path);
+
   const { path, format } = file;
   if (format === FORMATS.small) {
     const content = await unseal(await readInputFile(path, MAX_SEALED_BYTES), passphrase, path);

@@ -9,6 +9,7 @@ import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts"
 import { SCHEMA_FILE_NAME } from "../../config/settings/template.ts";
 import { RESTORED_FILE } from "../../config/stored/accountsFiles.ts";
 import { COMMUNITY_DIRECTORY, isCommunity } from "../../config/stored/communityFile.ts";
+import { noteCopyContinued } from "../../config/stored/copyLineageFile.ts";
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { LOST_SERIES, METER_SERIES_FILE, MQTT_SENSORS_FILE } from "../../config/stored/seriesFiles.ts";
 import type { Identity } from "../../ports/signer.ts";
@@ -65,6 +66,7 @@ export async function restoreGateway(
     if (backup.isFull) ledger = await restoreHistory(directory, tools, interrupted);
     await tools.createVoteJournal(directory, "restored");
     await neighboursNoteFile(directory).keep(neighboursAt);
+    await noteCopyContinued(directory, backup.copy ? { order: backup.copy.order } : backup.contents);
     for (const folder of [".", COMMUNITY_DIRECTORY])
       if (folder === "." || isCommunity(join(directory, folder)))
         await writeText(join(folder, RESTORED_FILE), `${await countBatches(join(directory, folder))}`);

@@ -1,6 +1,8 @@
 /** Encrypts and decrypts a file of any length with a passphrase, as a stream. */
 import { createHash } from "node:crypto";
+import { COPY_FILE_START } from "../../core/records/backupCopy.ts";
 import { streamInputFile } from "../../files/inputFile.ts";
+import { checkCopyFile, type ReadableCopy } from "./copyFile.ts";
 import type { ScryptCost } from "./scryptCost.ts";
 import {
   beginSealing,
@@ -15,8 +17,10 @@ import {
   TAG_BYTES,
 } from "./sealing.ts";
 
-/** A file whose checksum matches. */
-export type CheckedFile = {
+/** A file whose checksum matches, or a copy whose index and blocks do. */
+export type CheckedFile = SealedFile | { readonly path: string; readonly copy: ReadableCopy };
+
+export type SealedFile = {
   readonly path: string;
   readonly format: number;
   readonly length: number;
@@ -56,6 +60,8 @@ export async function checkFile(path: string): Promise<CheckedFile> {
   for await (const piece of streamInputFile(path)) {
     if (length < HEADER_BYTES) header = Buffer.concat([header, piece]).subarray(0, HEADER_BYTES);
     checkMagic(header, path);
+    if (header.subarray(0, COPY_FILE_START.length).equals(COPY_FILE_START))
+      return { path, copy: await checkCopyFile(path) };
     length += piece.length;
     const unhashed = Buffer.concat([end, piece]);
     end = unhashed.subarray(-(TAG_BYTES + HASH_BYTES));
@@ -73,7 +79,7 @@ export async function checkFile(path: string): Promise<CheckedFile> {
  * @throws AppError `BACKUP_PASSPHRASE_WRONG`; FileError
  */
 export async function unsealStream(
-  file: CheckedFile,
+  file: SealedFile,
   passphrase: string,
 ): Promise<() => AsyncGenerator<Uint8Array, void>> {
   const key = await keyOf(file.header, passphrase);
@@ -83,7 +89,7 @@ export async function unsealStream(
 }
 
 async function* deciphered(
-  { path, length, header, tag }: CheckedFile,
+  { path, length, header, tag }: SealedFile,
   key: Uint8Array,
 ): AsyncGenerator<Uint8Array, void> {
   const decipher = beginUnsealing(header, key, tag);

@@ -5,7 +5,7 @@
  *      12              1       1       1  1  16    12     any           16   32
  *
  * The key is derived with scrypt from the passphrase (UTF-8, Unicode form NFC) and the salt. The cipher is AES-256-GCM,
- * and the whole header, including the nonce, is authenticated as additional data. Every format ends with the hash. It
+ * and the whole header, including the nonce, is authenticated as additional data. The hash at the end
  * lets a reader distinguish damage from a wrong passphrase, and both from a newer format.
  *
  * @source RFC 7914 (scrypt); NIST SP 800-38D (GCM)
@@ -24,9 +24,10 @@ import type { ScryptCost } from "./scryptCost.ts";
 
 /**
  * Format 1 holds one CBOR item and is read into memory. The others hold records, and are streamed: format 2 is a full
- * backup, and format 3 a small backup with bills or other records of the accounts.
+ * backup, and format 3 a small backup with bills or other records of the accounts. Format 4 is a copy, which has the
+ * layout of copyFile.ts.
  */
-export const FORMATS = { small: 1, full: 2, withAccounts: 3 } as const;
+export const FORMATS = { small: 1, full: 2, withAccounts: 3, copy: 4 } as const;
 
 const MAGIC = Buffer.from("edso-backup\n", "latin1");
 const CIPHER = "aes-256-gcm";
@@ -67,16 +68,15 @@ export async function beginSealing(
 
 /** Derives the key of the file that begins with this header. */
 export function keyOf(header: Uint8Array, passphrase: string): Promise<Buffer> {
-  const cost = costOf(header);
+  return deriveKey(passphrase, header.subarray(SALT_AT, NONCE_AT), costOf(header));
+}
+
+export function deriveKey(passphrase: string, salt: Uint8Array, cost: ScryptCost): Promise<Buffer> {
   // `maxmem` also counts some buffers besides the scrypt table, so allow extra memory.
   const options: ScryptOptions = { N: 2 ** cost.log2N, r: cost.r, p: cost.p, maxmem: 2 * memoryOf(cost) };
   return new Promise((resolve, reject) => {
-    scrypt(
-      passphrase.normalize("NFC"),
-      header.subarray(SALT_AT, NONCE_AT),
-      KEY_BYTES,
-      options,
-      (error, key) => (error === null ? resolve(key) : reject(error)),
+    scrypt(passphrase.normalize("NFC"), salt, KEY_BYTES, options, (error, key) =>
+      error === null ? resolve(key) : reject(error),
     );
   });
 }
@@ -123,9 +123,9 @@ export function formatOf({ header, length, matchesHash }: SealedOutline, path: s
   if (length - HASH_BYTES <= MAGIC.length || !matchesHash)
     throw damaged(path, `the checksum does not match its ${length} bytes`);
   const format = header[MAGIC.length] ?? 0;
-  if (format > FORMATS.withAccounts)
+  if (format > FORMATS.copy)
     throw new AppError("BACKUP_NEWER", {
-      why: `${path} has format ${format}, but this release only supports formats up to ${FORMATS.withAccounts}`,
+      why: `${path} has format ${format}, but this release only supports formats up to ${FORMATS.copy}`,
     });
   if (format === 0 || length < HEADER_BYTES + TAG_BYTES + HASH_BYTES || !isAcceptableCost(costOf(header)))
     throw damaged(path, "its header is invalid");

@@ -31,12 +31,11 @@ export type CopyIndex = {
   readonly envelopes: readonly Uint8Array[];
 };
 
+export const COPY_BLOCK = fieldsOf<CopyBlock>({ digest: DIGEST, bytes: plain(count(MAX_RECORD_BYTES)) });
+
 const KEYS = listOf(plain(bytes(SEALING_KEY_BYTES)), MAX_COPY_BLOCKS);
 const INDEX = fieldsOf<CopyIndex>({
-  blocks: listOf(
-    fieldsOf<CopyBlock>({ digest: DIGEST, bytes: plain(count(MAX_RECORD_BYTES)) }),
-    MAX_COPY_BLOCKS,
-  ),
+  blocks: listOf(COPY_BLOCK, MAX_COPY_BLOCKS),
   sender: plain(bytes(PUBLIC_KEY_BYTES)),
   envelopes: listOf(plain(bytes(0, MAX_RECORD_BYTES)), 2),
 });

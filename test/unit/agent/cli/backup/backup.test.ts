@@ -129,6 +129,7 @@ backup("a file of format 1 opens, whichever way the passphrase's accents are wri
     assert.equal([config.dataDirectory, config.genesisFile], [data, join(data, "genesis.cbor")]);
     assert.is(config.lines[0]?.meters[0]?.definition, join(data, "definitions/acme-m3.yaml"));
     assert.equal((await readdir(data)).sort(), [
+      "backup-lineage.cbor",
       "definitions",
       "edso.schema.json",
       "edso.yaml",
@@ -164,7 +165,7 @@ backup(
         ["cut in its first word", sound.subarray(0, 5), 65, "BACKUP_DAMAGED"],
         ["empty", Buffer.alloc(0), 65, "BACKUP_DAMAGED"],
         ["longer", Buffer.concat([sound, Buffer.of(10)]), 65, "BACKUP_DAMAGED"],
-        ["newer", resealed(changed(12).fill(4, 12, 13)), 65, "BACKUP_NEWER"],
+        ["newer", resealed(changed(12).fill(5, 12, 13)), 65, "BACKUP_NEWER"],
         ["asks for all memory", resealed(Buffer.from(sound).fill(40, 13, 14)), 65, "BACKUP_DAMAGED"],
         ["another file", Buffer.from("name: dep1\n"), 65, "BACKUP_FOREIGN"],
       ] as const) {
