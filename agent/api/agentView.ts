@@ -13,6 +13,7 @@ import type { ProfileQuery, ProfileSample } from "../ports/profileStore.ts";
 import type { BidRequest, BidsView } from "./bids.ts";
 import type { BlockRange } from "./blocks.ts";
 import type { ChangesApi } from "./changes.ts";
+import type { CopiesApi } from "./copies.ts";
 import type { DsoView, EvidenceView, SwapRequest, TransactionView } from "./governance.ts";
 import type { GridView, OfferRequest, RestrictionRequest } from "./grid.ts";
 import type { HealthChange } from "./health.ts";
@@ -57,6 +58,7 @@ export interface AgentView {
   readonly votes: VotesApi;
   readonly money: MoneyApi;
   readonly treasurer: TreasurerApi;
+  readonly copies: CopiesApi;
   /** Lets a restored gateway that has found no neighbour vote again. */
   continueAlone(): Promise<Verdict<null>>;
   /** Absent if the agent cannot take part in a requested recovery. */

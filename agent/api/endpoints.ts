@@ -15,6 +15,7 @@ import { BID, type BidRequest, type BidsView } from "./bids.ts";
 import { BLOCK_RANGE, type BlockRange, STORED_BLOCK, STORED_BLOCKS } from "./blocks.ts";
 import { CHANGE_ENDPOINTS, CHANGE_SOCKET_ENDPOINTS, STORING_PATIENCE_MS } from "./changes.ts";
 import { hash, type InferReadonly } from "./commonSchemas.ts";
+import { COPY_ENDPOINTS } from "./copies.ts";
 import {
   type Endpoint,
   jsonListResponse,
@@ -271,6 +272,7 @@ const CONTINUE_ALONE: Endpoint<void, StatusView> = {
 export const SOCKET_ENDPOINTS = {
   ...CHANGE_SOCKET_ENDPOINTS,
   ...TREASURER_ENDPOINTS,
+  ...COPY_ENDPOINTS,
   ...RECOVERY_ENDPOINTS,
   continueAlone: CONTINUE_ALONE,
   joining: JOINING,

@@ -3,6 +3,7 @@
 import * as z from "zod";
 import { bidsView } from "./bids.ts";
 import { changesView } from "./changes.ts";
+import { copiedHomesView, foundCopyView, ownCopyView } from "./copies.ts";
 import type { ResponseFormat } from "./endpoint.ts";
 import { dsoView, evidenceView, transactionView } from "./governance.ts";
 import { gridView } from "./grid.ts";
@@ -37,7 +38,10 @@ const VIEWS = [
   evidenceView,
   forecastView,
   gridView,
+  copiedHomesView,
+  foundCopyView,
   holdersView,
+  ownCopyView,
   intervalView,
   joiningView,
   linesView,

@@ -10,6 +10,7 @@ export const REQUESTS = {
   API_BAD_BALLOT: { what: "the request is not a valid DSO ballot", next: FIX_REQUEST },
   API_BAD_PRICES: { what: "the request is not a valid list of market prices", next: FIX_REQUEST },
   API_BAD_BID: { what: "the request is not a valid bid", next: FIX_REQUEST },
+  API_BAD_HOME: { what: "the request does not name a home, or a block of its copy", next: FIX_REQUEST },
   API_BAD_FIND: { what: "the request does not say how many holders of the copy to find", next: FIX_REQUEST },
   API_BAD_HASH: { what: "the request does not contain a valid hash", next: FIX_REQUEST },
   API_BAD_HEIGHT: { what: "the request does not contain a valid block height", next: FIX_REQUEST },

@@ -35,6 +35,7 @@ import { listenerSecretOf, streetSecretOf } from "../core/membership/meetingSecr
 import { gatewaysOf } from "../core/membership/roster.ts";
 import { writeStartNote } from "../files/startNote.ts";
 import type { Clock } from "../ports/clock.ts";
+import type { OpenCopies } from "../ports/copies.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { StartProgress } from "../ports/startProgress.ts";
 import type { Transport } from "../ports/transport.ts";
@@ -48,6 +49,7 @@ import { startAgent } from "../services/startAgent.ts";
 import { reportStart, type StartReportModules } from "../services/startReport.ts";
 import { type RunStart, superviseRuns } from "../services/supervisor.ts";
 import { renounce } from "../services/voting/renounce.ts";
+import type { CopiesModules } from "./copies.ts";
 import { ledgerDirectory, openDisk, refuseNewerDisk } from "./disk.ts";
 import { startInvitationService, storedAdmissions, withAdmission } from "./invitationService.ts";
 import { actuatorsOf, type OpenedLine, openLines, switchesOf } from "./lines.ts";
@@ -171,7 +173,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...priceModulesOf(config, context.genesis.intervalMs, closers),
     ...(await contactsOf(config)),
     ...reportsOf(config),
-    ...encryptedStoresOf(config, keys.records, { ...shared, ...network }),
+    ...encryptedStoresOf(config, keys.records, { ...shared, ...network, ...signing }, start.settings.file),
     recoveryHost: start.recoveries.hostFor(config, { ...start, context, clock }),
     ...RANDOMNESS,
     ...shared,
@@ -191,9 +193,15 @@ function clockOf({ clock, dataDirectory }: Config, { simulation }: ReportedStart
   return simulation?.clock ?? openClock(clock.trust, dataDirectory, closers);
 }
 
-/** Returns the storage and the channels for records and for the copy of the accounts. Both are loaded on demand. */
-function encryptedStoresOf(config: Config, recordsSecret: Uint8Array, running: Running) {
+/** Returns the storage and the channels for records and for the encrypted copies. Each is loaded on demand. */
+function encryptedStoresOf(
+  config: Config,
+  recordsSecret: Uint8Array,
+  running: Running & Pick<CopiesModules, "signer" | "verify">,
+  configFile: string,
+) {
   return {
+    openCopies: copiesOf({ ...running, config, configFile }),
     openRecords: async () => (await import("./records.ts")).openRecordsIo(config, recordsSecret, running),
     treasury: {
       handover: waitingHandoverFile(config.dataDirectory),
@@ -202,6 +210,11 @@ function encryptedStoresOf(config: Config, recordsSecret: Uint8Array, running: R
       open: async () => (await import("./treasury.ts")).openTreasuryIo(config.dataDirectory, running),
     },
   };
+}
+
+function copiesOf(modules: Omit<CopiesModules, "ledger" | "position" | "version">): OpenCopies {
+  return async (ledger, position) =>
+    (await import("./copies.ts")).openCopiesIo({ ...modules, ledger, position, version: VERSION });
 }
 
 /** Returns the devices that the agent controls. */

@@ -53,6 +53,8 @@ export type SignedType =
   | "bills-response"
   | "treasurer"
   | "backup-copy"
+  | "backup-offer"
+  | "backup-proof"
   | "proposal"
   | "prepare"
   | "commit"

@@ -8,6 +8,7 @@ import type { ArchiveStore } from "../ports/archiveStore.ts";
 import type { ChangeStore } from "../ports/changeStore.ts";
 import type { Clock } from "../ports/clock.ts";
 import type { ClockNotes } from "../ports/clockNotes.ts";
+import type { OpenCopies } from "../ports/copies.ts";
 import type { CounterSeriesStore } from "../ports/counterSeriesStore.ts";
 import type { DifferenceStore } from "../ports/differenceStore.ts";
 import type { DiskSpace } from "../ports/diskSpace.ts";
@@ -84,6 +85,8 @@ export type AgentModules = OpenRecords &
     readonly changeStore?: ChangeStore;
     /** The street's accounts and their copy. If absent, this gateway signs no revision and holds no copy. */
     readonly treasury?: Treasury;
+    /** The copies of the backups. If absent, this gateway makes none and holds none. */
+    readonly openCopies?: OpenCopies;
     readonly store: LedgerStore;
     /** Archives this household's part of the blocks before they are pruned. If absent, nothing is pruned. */
     readonly statements?: ArchiveStore;

@@ -8,6 +8,7 @@ import { startDispatch } from "./grid/startDispatch.ts";
 import { UploadNotices } from "./network/uploadNotices.ts";
 import { startDatedPrices } from "./prices/datedPrices.ts";
 import { RecordsOnDemand } from "./records/onDemand.ts";
+import { startCopies } from "./records/startCopies.ts";
 import { TreasuryService } from "./records/treasury.ts";
 import { keepWaitingHandover } from "./records/waitingHandover.ts";
 import { RequestedRecovery } from "./recovery/requestedRecovery.ts";
@@ -25,7 +26,10 @@ type Started = CoreServices & { readonly keeper: LedgerKeeper };
 type DeviceControl = Pick<AgentViewModules, "curtailment" | "dispatch" | "cuts">;
 type RegionUploads = Pick<AgentViewModules, "uploads" | "streetUploads">;
 type OptionalFeatures = RegionUploads &
-  Pick<AgentViewModules, "records" | "prices" | "surplus" | "controllers" | "treasurer" | "recovery">;
+  Pick<
+    AgentViewModules,
+    "records" | "prices" | "surplus" | "controllers" | "treasurer" | "copies" | "recovery"
+  >;
 
 /** Starts curtailment, the dispatch of batteries and generators, and a site's disconnections and restrictions. */
 export async function startDeviceControl(core: CoreServices, closers: Closers): Promise<DeviceControl> {
@@ -40,7 +44,7 @@ export async function startDeviceControl(core: CoreServices, closers: Closers): 
   return { curtailment, dispatch, cuts };
 }
 
-/** Starts the records, market prices, the surplus signal, the uploads to a region, the treasurer's service and recoveries. */
+/** Starts the records, market prices, the surplus signal, the uploads to a region, the accounts, the copies and recoveries. */
 export async function startOptionalFeatures(core: Started, closers: Closers): Promise<OptionalFeatures> {
   const records = new RecordsOnDemand(core);
   closers.push(() => records.stop());
@@ -53,8 +57,9 @@ export async function startOptionalFeatures(core: Started, closers: Closers): Pr
   const treasurer = new TreasuryService(core);
   closers.push(() => treasurer.stop());
   treasurer.start();
+  const copies = await startCopies(core, closers);
   const recovery = await startRecovery(core, closers);
-  return { records, prices, surplus, controllers, treasurer, recovery, ...regionUploads };
+  return { records, prices, surplus, controllers, treasurer, copies, recovery, ...regionUploads };
 }
 
 async function startRecovery(core: Started, closers: Closers): Promise<RequestedRecovery | null> {

@@ -42,6 +42,8 @@ const FILES: readonly [RegExp, (bytes: Buffer) => Buffer][] = [
   [/^(frames|profile|own-bills)\/.+$/, plain],
   // The copy is encrypted for the GridAdmin.
   [/^accounts-copy\/[0-9a-f]{64}$/, plain],
+  // Only its household's backup code opens the copy of a backup.
+  [/^(copies\/(own|meter1\w+)\/([0-9a-f]{64}|index|manifest|holders)|backup-lineage\.cbor)$/, plain],
   // The database's content is also read through the store.
   [/^ledger\/.+$/, plain],
   [/^statements\/.+\.cbor\.gz$/, gunzipSync],

@@ -49,6 +49,8 @@ export function apiListener(modules: ApiModules): RequestListener {
   return getRequestListener(createApi(modules).fetch, { overrideGlobalObjects: false });
 }
 
+const VIEW_ROUTES = [serveGrid, serveView, serveChanges, serveTreasurer, serveCopies, serveRestore];
+
 /** Creates the routes of the local API. */
 export function createApi(modules: ApiModules): Hono {
   const { view, logger } = modules;
@@ -67,7 +69,7 @@ export function createApi(modules: ApiModules): Hono {
   });
   if (modules.expose !== undefined) api.get("/metrics", metricsRoute(modules.expose));
   if (modules.probeHardware !== undefined) serveProbe(api, modules.probeHardware);
-  for (const serve of [serveGrid, serveView, serveChanges, serveTreasurer, serveRestore]) serve(api, view);
+  for (const serve of VIEW_ROUTES) serve(api, view);
   if (modules.joining !== undefined) serveCall(api, SOCKET_ENDPOINTS.joining, modules.joining);
   if (view.recovery !== undefined) serveRecovery(api, view.recovery);
   serveHistory(api, view.history);
@@ -162,6 +164,14 @@ function serveTreasurer(api: Hono, { treasurer }: AgentView): void {
   serveCall(api, SOCKET_ENDPOINTS.recordAccounts, () => treasurer.record());
   serveCall(api, SOCKET_ENDPOINTS.copyHolders, (wanted) => treasurer.holders(wanted));
   serveCall(api, SOCKET_ENDPOINTS.copyBlock, (digest) => treasurer.copyBlock(digest));
+}
+
+function serveCopies(api: Hono, { copies }: AgentView): void {
+  serveCall(api, SOCKET_ENDPOINTS.ownCopy, async () => copies.own());
+  serveCall(api, SOCKET_ENDPOINTS.copyNow, () => copies.copyNow());
+  serveCall(api, SOCKET_ENDPOINTS.copiedHomes, () => copies.homes());
+  serveCall(api, SOCKET_ENDPOINTS.findCopy, (member) => copies.find(member));
+  serveCall(api, SOCKET_ENDPOINTS.heldBlock, (asked) => copies.block(asked));
 }
 
 function serveRecords(api: Hono, view: AgentView): void {

@@ -26,6 +26,7 @@ import {
 } from "../../core/records/backupCopy.ts";
 import { unseal } from "../../core/sealing.ts";
 import type { Verify } from "../../core/signature.ts";
+import type { CopyOutcome } from "../../ports/copies.ts";
 import type { RecordFiles } from "../../ports/records.ts";
 import type { Signer } from "../../ports/signer.ts";
 import { storedBackupCode } from "./backupCodeFile.ts";
@@ -55,12 +56,6 @@ export type CopyContents = {
 
 /** Lists what to copy. It gets the files that the folder's copy has, and may throw to keep that copy. */
 export type GatherContents = (copied: readonly CopiedFile[]) => Promise<CopyContents>;
-
-export type CopyOutcome =
-  | { readonly kind: "made" | "unchanged"; readonly index: BackupIndex }
-  /** The folder has a copy of another gateway, or one of this gateway that this data directory does not continue. */
-  | { readonly kind: "foreign" | "newer"; readonly index: BackupIndex }
-  | { readonly kind: "no-code" | "too-large" };
 
 type CodeKey = { readonly code: string; readonly key: Uint8Array };
 

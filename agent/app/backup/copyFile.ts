@@ -10,7 +10,6 @@
 import { type FileHandle, open } from "node:fs/promises";
 import { type Hash, hashOf } from "../../core/hash.ts";
 import {
-  type BackupIndex,
   COPY_FILE_START,
   encodeBackupIndex,
   FRAME_LENGTH_BYTES,
@@ -19,13 +18,8 @@ import {
 } from "../../core/records/backupCopy.ts";
 import { MAX_RECORD_BYTES } from "../../core/records/entry.ts";
 import { verifySignature } from "../../core/signature.ts";
+import type { ReadableCopy } from "../../ports/copies.ts";
 import { damaged } from "./sealing.ts";
-
-/** An index, and the means to read its blocks. A block is not yet verified, and is null if it is unavailable. */
-export type ReadableCopy = {
-  readonly index: BackupIndex;
-  block(digest: Hash): Promise<Uint8Array | null>;
-};
 
 /**
  * Yields the bytes of the file. `name` is used only in error messages.

@@ -3,11 +3,11 @@
 import { encode } from "../../core/codec.ts";
 import type { KeyedBlock } from "../../core/records/accountsCopy.ts";
 import { height } from "../../core/units.ts";
+import type { ReadableCopy } from "../../ports/copies.ts";
 import { AppError } from "../failures/appError.ts";
 import { encodeContents, isGatewayFile, readContents, type StoredFile } from "./contents.ts";
 import { type CopiedPiece, unpackBlock } from "./copyBlocks.ts";
 import { LEDGER_SEGMENTS } from "./copyContents.ts";
-import type { ReadableCopy } from "./copyFile.ts";
 import { BACKUP_PURPOSE, openSecret } from "./copyKey.ts";
 import { COPY_PACKING } from "./copyPacking.ts";
 import { LEDGER_EXPORT } from "./fullContents.ts";

@@ -2,7 +2,8 @@
 import { createHash } from "node:crypto";
 import { COPY_FILE_START } from "../../core/records/backupCopy.ts";
 import { streamInputFile } from "../../files/inputFile.ts";
-import { checkCopyFile, type ReadableCopy } from "./copyFile.ts";
+import type { ReadableCopy } from "../../ports/copies.ts";
+import { checkCopyFile } from "./copyFile.ts";
 import type { ScryptCost } from "./scryptCost.ts";
 import {
   beginSealing,

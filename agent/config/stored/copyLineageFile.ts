@@ -14,9 +14,11 @@ import { readSmallFile } from "../../files/smallFile.ts";
 
 export const COPY_LINEAGE_FILE = "backup-lineage.cbor";
 /** The file then fits one page of the disk. */
-const MAX_MADE = 400;
+const MAX_MADE = 200;
 const ID_BYTES = 8;
 const MAX_BYTES = 4_096;
+
+type MadeCopy = { readonly id: string; readonly order: number };
 
 export type CopyLineage = {
   /** The highest order that this directory has used or seen. */
@@ -25,15 +27,15 @@ export type CopyLineage = {
   readonly continuesOrder: number;
   /** The same for a directory that was restored from a downloaded backup, which has a time and no order. */
   readonly continuesMs: number;
-  /** The beginnings of the ids of the newest copies that were made here. */
-  readonly made: readonly string[];
+  /** The newest copies that were made here, each with the beginning of its id. */
+  readonly made: readonly MadeCopy[];
 };
 
 const FORM = fieldsOf<CopyLineage>({
   order: plain(count()),
   continuesOrder: plain(count()),
   continuesMs: plain(count()),
-  made: listOf(hexOf(ID_BYTES), MAX_MADE),
+  made: listOf(fieldsOf<MadeCopy>({ id: hexOf(ID_BYTES), order: plain(count()) }), MAX_MADE),
 });
 
 /** A directory whose file is missing or damaged continues no copy. */
@@ -46,13 +48,22 @@ export function readCopyLineage(dataDirectory: string): CopyLineage {
 /** Returns true if this directory has made the copy, or has everything that the copy had. */
 export function continuesCopy(dataDirectory: string, head: CopyHead): boolean {
   const { continuesOrder, continuesMs, made } = readCopyLineage(dataDirectory);
-  return made.includes(shortId(head)) || head.order <= continuesOrder || head.madeAtMs <= continuesMs;
+  const id = shortId(head);
+  return made.some((one) => one.id === id) || head.order <= continuesOrder || head.madeAtMs <= continuesMs;
 }
 
 export function noteCopyMade(dataDirectory: string, head: CopyHead): Promise<void> {
   const lineage = readCopyLineage(dataDirectory);
-  const made = [...lineage.made, shortId(head)].slice(-MAX_MADE);
-  return write(dataDirectory, { ...lineage, order: Math.max(lineage.order, head.order), made });
+  const made = [...lineage.made, { id: shortId(head), order: head.order }];
+
+  // A holder that was off for long may return with a copy that no longer fits the list.
+  const droppedOrder = made.at(-MAX_MADE - 1)?.order ?? 0;
+  return write(dataDirectory, {
+    ...lineage,
+    order: Math.max(lineage.order, head.order),
+    continuesOrder: Math.max(lineage.continuesOrder, droppedOrder),
+    made: made.slice(-MAX_MADE),
+  });
 }
 
 /** Allows this directory to replace the copies up to an order, or up to the time of a downloaded backup. */

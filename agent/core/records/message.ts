@@ -10,6 +10,7 @@ import type { MemberId } from "../membership/address.ts";
 import { RECORD_DAYS } from "../membership/recordTerms.ts";
 import { SIGNATURE_BYTES } from "../signature.ts";
 import type { Verdict } from "../verdict.ts";
+import { BACKUP_REQUEST, BACKUP_RESPONSE, type BackupRequest, type BackupResponse } from "./backupMessage.ts";
 import { BILLS_REQUEST, type BillsRequest } from "./billDelivery.ts";
 import { ACCESS_RULES, type AccessRule } from "./decision.ts";
 import { MAX_RECORD_BYTES } from "./entry.ts";
@@ -61,6 +62,8 @@ export type RecordsQuestion =
   | { readonly kind: "copy"; readonly digest: Hash }
   /** Asks the treasurer's gateway for the sender's own bills, on the channel of the copy. */
   | { readonly kind: "bills"; readonly request: BillsRequest; readonly signature: Uint8Array }
+  /** Concerns the copy of a gateway's backup, and has a channel of its own too. */
+  | { readonly kind: "backup"; readonly request: BackupRequest }
   /**
    * Asks the gateway to forward a request. Behind NAT, most gateways are connected only to a publicly
    * reachable one.
@@ -91,6 +94,7 @@ export type RecordsAnswer =
       readonly inquiries: readonly ListedInquiry[];
     }
   | { readonly kind: "bills"; readonly wrapped: Uint8Array; readonly signature: Uint8Array }
+  | { readonly kind: "backup"; readonly response: BackupResponse }
   | { readonly kind: "done" };
 
 /** The response of one kind. */
@@ -109,6 +113,7 @@ const QUESTION = kindsOf<RecordsQuestion>({
   receipt: { owner: MEMBER, span: TIME_RANGE },
   copy: { digest: DIGEST },
   bills: { request: BILLS_REQUEST, signature: plain(bytes(SIGNATURE_BYTES)) },
+  backup: { request: BACKUP_REQUEST },
   pass: { to: MEMBER, question: CARRIED },
 });
 
@@ -132,6 +137,7 @@ const ANSWER = kindsOf<RecordsAnswer>({
   receipt: { signature: plain(bytes(SIGNATURE_BYTES)) },
   inquiries: { ledgerSeconds: INSTANT, inquiries: INQUIRIES },
   bills: { wrapped: CARRIED, signature: plain(bytes(SIGNATURE_BYTES)) },
+  backup: { response: BACKUP_RESPONSE },
   done: {},
 });
 

@@ -2,34 +2,23 @@
  * Stores and serves the encrypted copy of a street's accounts. A holder fetches the blocks that it lacks, and stores
  * the index last. A gateway that has an index therefore has its whole copy.
  *
- * @source docs/reference/protocol/treasurer.md, "The copy"
+ * @source docs/reference/protocol/copies.md, "The accounts' copy"
  */
 
-import { isStopped } from "../../core/council/council.ts";
 import { type Hash, hashOf } from "../../core/hash.ts";
 import type { Treasurer } from "../../core/ledger/state/treasurer.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { type CopyIndex, readCopyIndex } from "../../core/records/accountsCopy.ts";
+import { BLOCK_NAME } from "../../core/records/backupCopy.ts";
 import { rankedFor } from "../../core/records/holders.ts";
-import {
-  encodeRecordsAnswer,
-  type RecordsAnswer,
-  readQuestion,
-  refusedWith,
-} from "../../core/records/message.ts";
+import { type RecordsAnswer, refusedWith } from "../../core/records/message.ts";
 import type { TreasuryIo } from "../../ports/treasury.ts";
-import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
 import { backoffTask } from "./backoffTask.ts";
 import type { BillServer } from "./billServer.ts";
-import { askGateway, askLinked, type PeerModules, presentGateways } from "./peerRequests.ts";
+import { HOLDERS, hasRoom, keepBlocks, missingBlocks, storedBlock } from "./copyFolder.ts";
+import { askGateway, type PeerModules, presentGateways, serveMembers } from "./peerRequests.ts";
 import type { RecordsContext } from "./recordsContext.ts";
-
-/** As many neighbours as hold a load profile by default. */
-const HOLDERS = 3;
-/** A copy must not bring the disk near the level at which the gateway stops voting. */
-const TAKE_ABOVE_BYTES = 3 * MIN_FREE_BYTES;
-const BLOCK_NAME = /^[0-9a-f]{64}$/;
 
 type Modules = PeerModules &
   Pick<RecordsContext, "disk" | "logger" | "refusals"> &
@@ -47,8 +36,10 @@ export class AccountsCopies {
   }
 
   start(): void {
-    this.#modules.line.serve(async ({ peerId, bytes }) =>
-      encodeRecordsAnswer(await this.#answer(peerId, bytes)),
+    serveMembers(this.#modules, ["copy", "bills"], async (question) =>
+      question.kind === "copy"
+        ? this.#answer(question.digest)
+        : (this.#modules.server?.answer(question) ?? refusedWith("TREASURER_OTHER")),
     );
   }
 
@@ -106,13 +97,11 @@ export class AccountsCopies {
     const index = encoded && readCopyIndex(encoded);
     if (encoded === null || index === null) return false;
     await this.#sweep(treasurer, index);
-    const names = new Set(await files.names());
-    const missing = index.blocks.filter(({ digest }) => !names.has(digest));
-    if (missing.length === 0 && names.has(copy)) return true;
+    const missing = await missingBlocks(files, index.blocks);
+    if (missing.length === 0 && (await files.names()).includes(copy)) return true;
     await files.remove(copy);
     for (const { digest, bytes } of missing) {
-      const hasRoom = (await disk.status()).freeBytes > TAKE_ABOVE_BYTES;
-      const block = hasRoom ? await this.block(digest, treasurer.gateway) : null;
+      const block = (await hasRoom(disk)) ? await this.block(digest, treasurer.gateway) : null;
       if (block?.length !== bytes) return false;
       await files.write(digest, block);
     }
@@ -125,23 +114,17 @@ export class AccountsCopies {
   async #sweep({ revisions }: Treasurer, arriving: CopyIndex | null): Promise<void> {
     const { files, ledger } = this.#modules;
     const names = await files.names();
-    const kept = new Set<string>(arriving?.blocks.map(({ digest }) => digest));
+    const kept: { readonly digest: Hash }[] = [...(arriving?.blocks ?? [])];
     for (const listed of [revisions, ledger.state.treasurer?.revisions ?? []]) {
       const { copy } = listed.find((one) => names.includes(one.copy ?? "")) ?? {};
       const encoded = copy && (await this.#stored(copy));
-      if (!encoded) continue;
-      for (const { digest } of [{ digest: copy }, ...(readCopyIndex(encoded)?.blocks ?? [])])
-        kept.add(digest);
+      if (encoded) kept.push({ digest: copy }, ...(readCopyIndex(encoded)?.blocks ?? []));
     }
-    for (const name of names) if (BLOCK_NAME.test(name) && !kept.has(name)) await files.remove(name);
+    await keepBlocks(files, kept);
   }
 
-  /** Reads a block. A damaged one is deleted, so that it is fetched or built again. */
-  async #stored(digest: Hash): Promise<Uint8Array | null> {
-    const block = await this.#modules.files.read(digest);
-    if (block === null || hashOf(block) === digest) return block;
-    await this.#modules.files.remove(digest);
-    return null;
+  #stored(digest: Hash): Promise<Uint8Array | null> {
+    return storedBlock(this.#modules.files, digest);
   }
 
   async #blockOf(holder: MemberId, digest: Hash): Promise<Uint8Array | null> {
@@ -155,25 +138,8 @@ export class AccountsCopies {
     return answer.block;
   }
 
-  async #answer(peerId: string, encoded: Uint8Array): Promise<RecordsAnswer> {
-    // The ledger decides who may ask, so a member that has left or whose key is stopped gets nothing.
-    const { next, state } = this.#modules.ledger;
-    if (!next.roster.members.some((one) => one.peerId === peerId && !isStopped(state, one.id)))
-      return refusedWith("ACCESS_READ_ONLY");
-
-    // A question may be wrapped once for a gateway to which the asker has no link. It is checked before it is
-    // passed on, so that this channel carries nothing else.
-    const outer = readQuestion(encoded);
-    const passed = outer.kind === "accept" && outer.value.kind === "pass" ? outer.value : null;
-    const read = passed === null ? outer : readQuestion(passed.question);
-    const question = read.kind === "accept" ? read.value : null;
-    if (question?.kind !== "copy" && question?.kind !== "bills") return refusedWith("BAD_SHAPE");
-
-    if (passed !== null) return askLinked(this.#modules, passed.to, question);
-    if (question.kind === "bills")
-      return this.#modules.server?.answer(question) ?? refusedWith("TREASURER_OTHER");
-
-    const block = await this.#stored(question.digest);
+  async #answer(digest: Hash): Promise<RecordsAnswer> {
+    const block = await this.#stored(digest);
     return block === null ? refusedWith("TREASURER_NO_COPY") : { kind: "block", block };
   }
 

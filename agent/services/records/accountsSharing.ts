@@ -9,13 +9,13 @@ import type { MemberId } from "../../core/membership/address.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { RunningLedger, TreasuryIo } from "../../ports/treasury.ts";
-import { ledgerHistory } from "../ledger/ledgerHistory.ts";
 import { AccountsCopies } from "./accountsCopies.ts";
 import { BillFetcher } from "./billFetcher.ts";
 import { askStatus, type RequestModules } from "./billRequests.ts";
 import { BillServer, type DeliveryModules } from "./billServer.ts";
 import { type PeerModules, presentGateways } from "./peerRequests.ts";
 import type { RecordsContext } from "./recordsContext.ts";
+import { runningLedger } from "./runningLedger.ts";
 
 export type Survey = {
   readonly changes: NonNullable<HoldersView["changes"]>;
@@ -81,13 +81,4 @@ async function survey(modules: RequestModules, { gateway, revisions: [newest] }:
   const status = statuses[asked.indexOf(gateway)];
   if (!status?.digest) return { changes: "unknown", unprotected };
   return { changes: status.digest === newest.digest ? "recorded" : "waiting", unprotected };
-}
-
-function runningLedger({
-  store,
-  context,
-  ledger,
-}: Pick<Modules, "store" | "context" | "ledger">): RunningLedger {
-  const head = async () => ({ height: ledger.state.height, base: store.base });
-  return { context, source: { head, block: (at) => store.block(at), history: ledgerHistory(store) } };
 }

@@ -67,6 +67,7 @@ async function answerTo(
       return receipts.give(question.owner, question.span);
     case "copy":
     case "bills":
+    case "backup":
       return refusedWith("BAD_SHAPE");
     case "pass": {
       // A question is passed on only once, so that it cannot travel in a circle.

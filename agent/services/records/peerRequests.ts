@@ -8,8 +8,10 @@ import { gatewaysOf } from "../../core/membership/roster.ts";
 import {
   type Answered,
   encodeQuestion,
+  encodeRecordsAnswer,
   type RecordsAnswer,
   type RecordsQuestion,
+  readQuestion,
   readRecordsAnswer,
   refusedWith,
 } from "../../core/records/message.ts";
@@ -72,6 +74,32 @@ export async function askLinked(
   return askPeer(modules, peerIdIn(modules, to), encodeQuestion(question), timeFor(question));
 }
 
+/** Serves requests of these kinds on a channel that only members may use, and passes them on where asked to. */
+export function serveMembers<Kind extends RecordsQuestion["kind"]>(
+  modules: PeerModules,
+  kinds: readonly Kind[],
+  answer: (question: Extract<RecordsQuestion, { kind: Kind }>) => Promise<RecordsAnswer>,
+): void {
+  const isServed = (question: RecordsQuestion): question is Extract<RecordsQuestion, { kind: Kind }> =>
+    kinds.some((kind) => kind === question.kind);
+  const respond = async (peerId: string, encoded: Uint8Array): Promise<RecordsAnswer> => {
+    // The ledger decides who may ask, so a member that has left or whose key is stopped gets nothing.
+    const { next, state } = modules.ledger;
+    if (!next.roster.members.some((one) => one.peerId === peerId && !isStopped(state, one.id)))
+      return refusedWith("ACCESS_READ_ONLY");
+
+    // A question may be wrapped once for a gateway to which the asker has no link. It is checked before it is
+    // passed on, so that this channel carries nothing else.
+    const outer = readQuestion(encoded);
+    const passed = outer.kind === "accept" && outer.value.kind === "pass" ? outer.value : null;
+    const read = passed === null ? outer : readQuestion(passed.question);
+    if (read.kind !== "accept" || !isServed(read.value)) return refusedWith("BAD_SHAPE");
+
+    return passed === null ? answer(read.value) : askLinked(modules, passed.to, read.value);
+  };
+  modules.line.serve(async ({ peerId, bytes }) => encodeRecordsAnswer(await respond(peerId, bytes)));
+}
+
 /** Asks every online gateway which records of `owner` it holds. */
 export async function stocksOf(modules: PeerModules, owner: MemberId): Promise<Stocks> {
   const asked = presentGateways(modules).map(async (id) => {
@@ -119,5 +147,5 @@ function peerIdIn({ ledger }: PeerModules, member: MemberId): string {
 }
 
 function timeFor({ kind }: RecordsQuestion): number {
-  return ["block", "hold", "copy", "bills"].includes(kind) ? BLOCK_MS : SHORT_MS;
+  return ["block", "hold", "copy", "bills", "backup"].includes(kind) ? BLOCK_MS : SHORT_MS;
 }

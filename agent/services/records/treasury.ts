@@ -18,12 +18,12 @@ import type { Treasurer } from "../../core/ledger/state/treasurer.ts";
 import { effectOf } from "../../core/ledger/transactions/applyTransactions.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { intervalAt } from "../../core/metering/interval.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { Treasury, TreasuryIo } from "../../ports/treasury.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
 import type { AccountsSharing } from "./accountsSharing.ts";
 import type { RecordsContext } from "./recordsContext.ts";
+import { ledgerStanding } from "./runningLedger.ts";
 
 /** A member can have four waiting transactions. The last two are reserved for new bills and SEPA files. */
 const MAX_ORDINARY_WAITING = 2;
@@ -120,9 +120,7 @@ export class TreasuryService implements TreasurerApi {
   }
 
   #standing(): TreasurerView["ledger"] {
-    const { ledger, clock, isBehind } = this.#modules;
-    const isOld = intervalAt(clock.nowMs(), ledger.next.genesis.intervalMs) > ledger.state.nextInterval + 1;
-    return isBehind() ? "behind" : isOld ? "old" : "current";
+    return ledgerStanding(this.#modules);
   }
 
   /** Returns the treasurer as the next block will name it. */

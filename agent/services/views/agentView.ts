@@ -1,6 +1,7 @@
 /** Implements the local API. Each response is built from the running services at the time of the request. */
 
 import type { AgentView } from "../../api/agentView.ts";
+import type { CopiesApi } from "../../api/copies.ts";
 import type { StatusView } from "../../api/status.ts";
 import type { SurplusApi } from "../../api/surplus.ts";
 import type { TreasurerApi } from "../../api/treasurer.ts";
@@ -65,6 +66,7 @@ export type AgentViewModules = Pick<StatusFacts, "version" | "outbox" | "refusal
     readonly duties: Duties;
     readonly records: RecordsOnDemand;
     readonly treasurer: TreasurerApi;
+    readonly copies: CopiesApi;
     readonly prices: DatedPrices;
     readonly uploads: Uploads;
     readonly streetUploads: StreetUploads;
@@ -89,6 +91,7 @@ export function agentView(modules: AgentViewModules): AgentView {
     votes: councilApi({ ...modules, submit }),
     money: moneyApi(() => ({ context, state: ledger.state })),
     treasurer: modules.treasurer,
+    copies: modules.copies,
     continueAlone: () => modules.agreement.search.continueAlone(),
     ...(modules.recovery && { recovery: modules.recovery }),
     prices: modules.prices,

@@ -5,6 +5,7 @@
  * @source docs/reference/health.md
  */
 
+import type { CopiesApi } from "../../api/copies.ts";
 import type { FaultView } from "../../api/health.ts";
 import type { NoticeView, StatusView } from "../../api/status.ts";
 import { isHomeFault } from "../../core/homeFaults.ts";
@@ -16,6 +17,7 @@ import type { Outbox } from "../../ports/outbox.ts";
 import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
 import { absenceFaults } from "../health/absenceFaults.ts";
 import type { BlockWatch } from "../health/blockWatch.ts";
+import { copyFaults } from "../health/copyFaults.ts";
 import { counterFaults, droppedGapFaults, misplacedFault, unchangedNote } from "../health/counterFaults.ts";
 import { type FoundFault, fault, partOf, sentence } from "../health/fault.ts";
 import { neighbourFaults } from "../health/homeFindings.ts";
@@ -54,6 +56,7 @@ export type FaultFacts = NoticeFacts &
     readonly displayNames: Pick<DisplayNameSharing, "all"> & { street(): string | null };
     readonly hasNetwork?: () => boolean;
     readonly treasurer: { readonly unconfirmed: MemberId | null; readonly asksToDeleteAccounts: boolean };
+    readonly copies: Pick<CopiesApi, "own">;
     readonly update: UpdateResults;
     readonly recovery?: RequestedRecovery | null;
     readonly uploads: Pick<Uploads, "sender" | "note">;
@@ -116,15 +119,22 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...(clock.trust() === "peers" ? [fault("CLOCK_FROM_PEERS", "info")] : []),
     ...ledgerFaults(street, times.nowMs),
     ...outboxFaults(facts.outbox.pending(), readingEveryMs(facts)),
-    ...treasurerFaults(facts),
-    ...(facts.treasurer.asksToDeleteAccounts ? [fault("TREASURER_FORMER", "warning")] : []),
-    ...billingBlockFaults(facts),
+    ...accountsFaults(facts),
+    ...copyFaults(facts.copies.own()),
     ...softwareFaults(facts),
     ...systemUpdateFaults(facts.update.system),
     ...undoneUpdateFaults(facts.update.undone),
     ...regionFaults(facts),
     ...otherHomesFaults(facts),
   ]);
+}
+
+function accountsFaults(facts: FaultFacts): readonly FoundFault[] {
+  return [
+    ...treasurerFaults(facts),
+    ...(facts.treasurer.asksToDeleteAccounts ? [fault("TREASURER_FORMER", "warning")] : []),
+    ...billingBlockFaults(facts),
+  ];
 }
 
 /** Returns true if a fault that is not found is not known to have ended either. */

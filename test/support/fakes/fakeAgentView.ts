@@ -457,6 +457,14 @@ export class FakeAgentView implements AgentView {
     copyBlock: async () => null,
   };
 
+  copies: AgentView["copies"] = {
+    own: () => ({ schema: "edso.own-copy/1", state: "no-code", copy: null, holders: [] }),
+    copyNow: async () => this.copies.own(),
+    homes: async () => ({ schema: "edso.copied-homes/1", homes: [] }),
+    find: async () => null,
+    block: async () => null,
+  };
+
   async records(): ReturnType<AgentView["records"]> {
     return reject("RECORDS_NOT_PERMITTED");
   }

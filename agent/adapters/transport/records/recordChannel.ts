@@ -25,6 +25,9 @@ const PACE_MS = 1_250 / REQUESTS_PER_SECOND;
 /** The protocol id for the copy of a street's accounts. Visitors cannot use it. */
 export const ACCOUNTS_COPY_PROTOCOL = "/edso/accounts-copy/1";
 
+/** The same for the copies of the gateways' backups. */
+export const BACKUP_COPY_PROTOCOL = "/edso/backup-copy/1";
+
 /** Serves and sends record requests on a gateway's running node. */
 export async function recordChannel(
   node: Libp2p,

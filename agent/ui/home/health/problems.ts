@@ -94,6 +94,8 @@ const KINDS = {
   changesLost: { codes: "CHANGES_DAMAGED", screen: "admin" },
   treasurer: { codes: "TREASURER_UNCONFIRMED", screen: "backup/accounts" },
   formerTreasurer: { codes: "TREASURER_FORMER", screen: "accounts" },
+  backupNotHeld: { codes: "BACKUP_NOT_HELD", screen: "backup" },
+  newerBackup: { codes: "BACKUP_COPY_NEWER", screen: "backup" },
   billingBlocks: { codes: "BILLING_BLOCKS_MISSING" },
   noPrices: { codes: "PRICES_NOT_SET POLICY_ENDED", screen: "prices" },
   pricesEnding: { codes: "POLICY_ENDING", screen: "prices" },

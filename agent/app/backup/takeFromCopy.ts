@@ -1,0 +1,67 @@
+/**
+ * Compares this gateway with a copy that another SD card has made of it, as after a restore from an older backup.
+ *
+ * @source docs/reference/protocol/copies.md, "Which copy may be replaced"
+ */
+
+import { createHash, type Hash } from "node:crypto";
+import { dirname, join } from "node:path";
+import { createDurably, makeDirectoryDurably } from "../../files/durableFile.ts";
+import type { ReadableCopy } from "../../ports/copies.ts";
+import type { CopySource } from "./copyBlocks.ts";
+import { openSecret } from "./copyKey.ts";
+import { readPiece } from "./fullContents.ts";
+import type { OpenedBackup } from "./openBackup.ts";
+import { openCopy } from "./openCopy.ts";
+
+const ARCHIVE = /^statements\//;
+/** A gateway computes these again, or its statement archives have its part of them. */
+const DERIVED = /^(differences\/|accounts\/payments\.json$)/;
+
+/**
+ * Adds the statement archives that the data directory lacks. Returns true if every other file of the copy is among the
+ * gateway's own, so that replacing the copy loses nothing.
+ *
+ * @throws AppError `BACKUP_DAMAGED` if a block is unavailable
+ */
+export async function takeFromCopy(
+  copy: ReadableCopy,
+  key: Uint8Array,
+  dataDirectory: string,
+  own: readonly CopySource[],
+): Promise<boolean> {
+  // A ledger cannot be compared in segments, and would be too large to fetch for that.
+  if (copy.index.head.height > 0 || openSecret(key, copy.index) === null) return false;
+
+  const sources = new Map(own.map((source) => [source.path, source]));
+  let hasAll = true;
+  for await (const [path, pieces] of filesOf(await openCopy(copy, key, "a neighbour's copy"))) {
+    const source = sources.get(path);
+    if (ARCHIVE.test(path) && source === undefined) {
+      await makeDirectoryDurably(dirname(join(dataDirectory, path)));
+      await createDurably(join(dataDirectory, path), Buffer.concat(pieces));
+    }
+    if (ARCHIVE.test(path) || DERIVED.test(path)) continue;
+    hasAll &&= source !== undefined && (await digestOf(source.content())) === (await digestOf(pieces));
+  }
+  return hasAll;
+}
+
+async function* filesOf(backup: OpenedBackup): AsyncGenerator<readonly [string, Uint8Array[]], void> {
+  for (const [path, content] of backup.contents.files) yield [path, [content]];
+
+  let file: readonly [string, Uint8Array[]] | null = null;
+  for await (const record of backup.records()) {
+    const [path, content] = readPiece(record, backup.path);
+    if (file !== null && file[0] !== path) yield file;
+    if (file === null || file[0] !== path) file = [path, []];
+    file[1].push(content);
+  }
+  if (file !== null) yield file;
+}
+
+async function digestOf(content: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<string> {
+  const hash: Hash = createHash("sha256");
+  for await (const piece of content) hash.update(piece);
+  return hash.digest("hex");
+}
