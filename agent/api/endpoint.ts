@@ -29,10 +29,7 @@ export type CborRequestFormat = { readonly in: "cbor"; readonly maxBytes: number
 
 /** How a request carries its parameters. */
 export type RequestFormat<Asked> =
-  | UrlRequestFormat<Asked>
-  | JsonRequestFormat<Asked>
-  | CborRequestFormat
-  | { readonly in: "nothing" };
+  UrlRequestFormat<Asked> | JsonRequestFormat<Asked> | CborRequestFormat | { readonly in: "nothing" };
 
 /** How a response is converted to JSON and parsed again. */
 export type ResponseFormat<Answer, Asked> = {

@@ -249,7 +249,7 @@ function decodeCanonical(encoded: Uint8Array): Verdict<unknown, DecodeRefusal> {
 function nestsTooDeep(encoded: Uint8Array): boolean {
   // Each entry counts the items that an enclosing list, map or tag still expects.
   const open: number[] = [];
-  for (let at = 0; at < encoded.length; ) {
+  for (let at = 0; at < encoded.length;) {
     // RFC 8949, section 3: the upper three bits are the major type, and the lower five give the argument or
     // its size.
     const head = encoded[at] ?? 0;

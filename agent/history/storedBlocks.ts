@@ -36,7 +36,7 @@ export async function blockRun(
   { from, to }: BlockRange,
 ): Promise<readonly StoredBlock[]> {
   const run: StoredBlock[] = [];
-  for (let bytes = 0, fitting = 1; bytes < RUN_BYTES && from + run.length <= to; ) {
+  for (let bytes = 0, fitting = 1; bytes < RUN_BYTES && from + run.length <= to;) {
     const count = Math.min(fitting, MAX_READ_BLOCKS, to - from - run.length + 1);
     const read = await store.blocks(height(from + run.length), count);
     for (const stored of read) {
@@ -55,7 +55,7 @@ export async function* storedBlocks(
   reader: BlockReader,
   { from, to }: BlockRange,
 ): AsyncGenerator<StoredBlock, void> {
-  for (let at = from; at <= to; ) {
+  for (let at = from; at <= to;) {
     const run =
       (await reader.blocks?.({ from: at, to })) ?? [await reader.block(at)].filter((one) => one !== null);
     if (run.length === 0) return;

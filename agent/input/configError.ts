@@ -33,10 +33,7 @@ export type ConfigErrorCode =
 
 /** Codes for contradictions between the fields of a meter definition. The drivers define them. */
 export type DefinitionFaultCode =
-  | "DRIVER_DEFINITION"
-  | "DRIVER_UNKNOWN_QUANTITY"
-  | "DRIVER_OVERLAP"
-  | "DRIVER_READ_TOO_LONG";
+  "DRIVER_DEFINITION" | "DRIVER_UNKNOWN_QUANTITY" | "DRIVER_OVERLAP" | "DRIVER_READ_TOO_LONG";
 
 /** Codes of a single {@link ConfigFault}. */
 export type ConfigFaultCode =

@@ -12,8 +12,7 @@ export type Login = {
 
 /** When the logins work: at all times, or only while the household has opened support, which is `open` or `closed`. */
 export type LoginTimes =
-  | { readonly kind: "always" | "closed" }
-  | { readonly kind: "open"; readonly untilMs: number };
+  { readonly kind: "always" | "closed" } | { readonly kind: "open"; readonly untilMs: number };
 
 export type RemoteAccessView = {
   readonly logins: readonly Login[];
@@ -29,8 +28,7 @@ export type RemoteAccessRequest = "list" | LoginTimes["kind"] | "remove-logins" 
 
 /** `unavailable` means that edso was not installed as a package, so that it has no service for this. */
 export type RemoteAccessAnswer =
-  | { readonly kind: "done"; readonly access: RemoteAccessView }
-  | { readonly kind: "unavailable" | "failed" };
+  { readonly kind: "done"; readonly access: RemoteAccessView } | { readonly kind: "unavailable" | "failed" };
 
 /** Carries out a request, and answers with the access that remains. */
 export type RemoteAccess = (request: RemoteAccessRequest) => Promise<RemoteAccessAnswer>;

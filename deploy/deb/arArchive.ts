@@ -19,7 +19,7 @@ export function arHeader(name: string, size: number, epochSeconds: number): stri
 /** Returns a member's bytes, or null if the archive has no complete member of that name. */
 export function arMember(archive: Buffer, name: string): Buffer | null {
   if (archive.toString("latin1", 0, AR_BEGIN.length) !== AR_BEGIN) return null;
-  for (let at = AR_BEGIN.length; at + HEADER_BYTES <= archive.length; ) {
+  for (let at = AR_BEGIN.length; at + HEADER_BYTES <= archive.length;) {
     const header = archive.toString("latin1", at, at + HEADER_BYTES);
     const size = Number(/^\d+/.exec(header.slice(SIZE.offset))?.[0]);
     const end = at + HEADER_BYTES + size;

@@ -99,7 +99,7 @@ export function tampered(why: string): UpdateError {
 /** Returns the offset after the line feed of each header line. */
 function lineEnds(bytes: Buffer): readonly number[] {
   const ends: number[] = [];
-  for (let at = 0; ends.length < LINES; ) {
+  for (let at = 0; ends.length < LINES;) {
     const found = bytes.subarray(0, MAX_HEAD_BYTES).indexOf(LINE_FEED, at);
     if (found === -1) break;
     at = found + 1;

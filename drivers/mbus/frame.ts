@@ -80,7 +80,7 @@ export function idOf(bytes: Uint8Array): string {
 /** Describes bytes that arrived together, which may be the echo of a request followed by its response. */
 export function describeFrames(bytes: Uint8Array): string {
   const texts: string[] = [];
-  for (let rest = bytes; rest.length > 0; ) {
+  for (let rest = bytes; rest.length > 0;) {
     const [length, text] = leadingFrame(rest) ?? [rest.length, `${rest.length} bytes, no valid frame`];
     texts.push(text);
     rest = rest.subarray(length);

@@ -41,8 +41,7 @@ export type LineRead = RegisterRead | CoilRead;
  * Any write request. A single register is written with function code 6, and several with function code 16.
  */
 export type LineWrite =
-  | CoilWrite
-  | { readonly kind: "registers"; readonly address: number; readonly words: readonly number[] };
+  CoilWrite | { readonly kind: "registers"; readonly address: number; readonly words: readonly number[] };
 
 /** Any request to a unit. */
 export type LineRequest = LineRead | LineWrite;

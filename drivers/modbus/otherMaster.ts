@@ -48,7 +48,7 @@ export class OtherMasterWatch {
     }
 
     // The frames are complete only now. The start of a response can have a valid CRC, and look like a request.
-    for (let at = 0; at < this.#received.length; ) at += this.#take(this.#received.subarray(at));
+    for (let at = 0; at < this.#received.length;) at += this.#take(this.#received.subarray(at));
     this.#received = new Uint8Array();
 
     const [unitId = 0, functionCode = 0] = bytes;

@@ -108,7 +108,7 @@ async function storedBlocks(street: StoredStreet, run: Run): Promise<readonly st
 async function heightWithAll(gateways: readonly StoredGateway[], from: number): Promise<number> {
   const [witness] = gateways;
   const awaited = new Set(gateways.map(({ name }) => name));
-  for (let height = from; ; ) {
+  for (let height = from; ;) {
     for (const { name, process } of gateways) assert.ok(process.isRunning, `${name} runs`);
     const { status, body } = await askSocket(witness!.socket, `/api/v1/intervals/${height}`);
     if (status !== 200) {

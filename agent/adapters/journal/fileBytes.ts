@@ -25,7 +25,7 @@ export async function readWhole(file: FileHandle): Promise<Buffer> {
   const size = Math.min((await file.stat()).size, MAX_FILE_BYTES);
   const bytes = Buffer.alloc(size);
   const piece = Buffer.alloc(ZEROS.length);
-  for (let offset = 0; offset < size; ) {
+  for (let offset = 0; offset < size;) {
     const { bytesRead } = await file.read(piece, 0, Math.min(piece.length, size - offset), offset);
     if (bytesRead === 0) return bytes.subarray(0, offset);
     // Most of a journal is zeros. Skipping them saves memory, because pages that are never written do not
@@ -37,7 +37,7 @@ export async function readWhole(file: FileHandle): Promise<Buffer> {
 }
 
 export async function writeAt(file: FileHandle, bytes: Buffer, position: number): Promise<void> {
-  for (let done = 0; done < bytes.length; ) {
+  for (let done = 0; done < bytes.length;) {
     const { bytesWritten } = await file.write(bytes, done, bytes.length - done, position + done);
     done += bytesWritten;
   }

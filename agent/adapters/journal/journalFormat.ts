@@ -197,7 +197,7 @@ function findRecord(
   from: number,
   minNumber: number,
 ): { readonly offset: number; readonly record: JournalRecord } | null {
-  for (let offset = file.indexOf(START_MARK, from); offset >= 0; ) {
+  for (let offset = file.indexOf(START_MARK, from); offset >= 0;) {
     const record = recordAt(file, offset);
     if (record !== null && record.number >= minNumber) return { offset, record };
     offset = file.indexOf(START_MARK, offset + 1);
@@ -214,7 +214,7 @@ function isUnfinished(file: Buffer, offset: number, end: number): boolean {
   const hasHead = START_MARK.equals(file.subarray(offset, offset + START_MARK.length));
   const claimedEnd = hasHead ? offset + RECORD_OVERHEAD_BYTES + file.readUInt32BE(offset + 4) : null;
   if (!endsWithMark && claimedEnd !== end) return true;
-  for (let from = offset; from < end; ) {
+  for (let from = offset; from < end;) {
     const to = Math.min(end, (Math.floor(from / SECTOR_BYTES) + 1) * SECTOR_BYTES);
     if (file.subarray(from, to).every((byte) => byte === 0)) return true;
     from = to;

@@ -37,7 +37,7 @@ export async function appendLines(path: string, lines: Uint8Array, maxBytes: num
     const padding = Math.min(MAX_PADDING_BYTES, maxBytes * MAX_PADDING_FRACTION, maxBytes - to);
     const isLong = lines.length >= LONG_WRITE_BYTES;
     const bytes = Buffer.concat([lines, blankLine(to > size && !isLong ? Math.floor(padding) : 0)]);
-    for (let done = 0; done < bytes.length; )
+    for (let done = 0; done < bytes.length;)
       done += (await file.write(bytes, done, bytes.length - done, from + done)).bytesWritten;
     if (to > size && isLong) await file.datasync();
     return true;

@@ -10,8 +10,7 @@ import { isDamageReport } from "./levelFault.ts";
 
 /** What the child process found. `unknown` means that something else stopped it, such as a kill or a held lock. */
 export type TrialResult =
-  | { readonly kind: "readable" | "unknown" }
-  | { readonly kind: "damaged"; readonly reason: string };
+  { readonly kind: "readable" | "unknown" } | { readonly kind: "damaged"; readonly reason: string };
 
 /**
  * The time limit and the signal that end a trial early with the result `unknown`, and the progress callback.

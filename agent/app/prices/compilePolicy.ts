@@ -42,7 +42,7 @@ export function compilePolicy(file: PolicyFile): readonly Policy[] {
       steps.findLastIndex((step) => (to - step.from) * file.intervalSeconds * 1_000 >= cycleMs),
     ).find((first) => first >= 0 && stepsThatFit(terms, steps.slice(first)) === steps.length - first) ?? 0;
   const policies: Policy[] = [];
-  for (let first = 0; first < steps.length; ) {
+  for (let first = 0; first < steps.length;) {
     const fitting = stepsThatFit(terms, steps.slice(first, first + MAX_PRICE_STEPS));
     const splitsCycle = first < lastCycle && lastCycle < first + fitting && first + fitting < steps.length;
     const length = splitsCycle ? lastCycle - first : fitting;

@@ -73,7 +73,7 @@ async function* searchedBlocks(
     const period = { from: subject.interval, to: laterInterval(subject.interval, 1) };
     const newest = (await ledger.source.head())?.height ?? 0;
     let waiting: LedgerState | null = null;
-    for (let at: number = header.height; at < newest; ) {
+    for (let at: number = header.height; at < newest;) {
       at = Math.min(snapshotAbove(height(at)), newest);
       const state = await keptState(ledger, at);
       if (state === null || isFinal(state, keys, period)) break;

@@ -9,8 +9,7 @@ import { SettingsError } from "./settingsError.ts";
 
 /** A `secret` is written to a file in the data directory, and the setting at `path` gets that file's name. */
 export type SettingEdit =
-  | YamlEdit
-  | { readonly kind: "secret"; readonly path: SettingPath; readonly text: string };
+  YamlEdit | { readonly kind: "secret"; readonly path: SettingPath; readonly text: string };
 
 export type EditedSettings = {
   readonly text: string;

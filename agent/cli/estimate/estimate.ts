@@ -164,7 +164,7 @@ function policiesFor({ file }: Prices, period: Span, time: LocalTime): Street["p
 function settleWithProgress(street: Street, terminal: Display): Promise<Tallies> {
   const task = { label: "Settling", total: street.period.to - street.period.from, unit: "intervals" };
   return withProgress(terminal, task, async (report) => {
-    for (const steps = settleHomes(street); ; ) {
+    for (const steps = settleHomes(street); ;) {
       const step = steps.next();
       if (step.done === true) return step.value;
       report(step.value);

@@ -27,7 +27,7 @@ export async function editsOf(
   terminal: Terminal,
 ): Promise<readonly SettingEdit[]> {
   const edits: SettingEdit[] = [];
-  for (let rest = words; rest.length > 0; ) {
+  for (let rest = words; rest.length > 0;) {
     const [key = "", ...following] = rest;
     const path = pathOf(key);
     const setting = settingAt(path) ?? {};

@@ -63,7 +63,7 @@ async function writeUploads(
   return withProgress(terminal, task, async (report) => {
     const files: UploadFile[] = [];
     let withheld: WithheldView | undefined;
-    for (let wanted = first; ; ) {
+    for (let wanted = first; ;) {
       const { cbor, blocks, following, ...built } = await agent.buildUpload({ wanted });
       // The names sort in the order in which the files must be posted.
       const name = `${microgrid.id}-${digits(ledger.height, 7)}-${digits(files.length + 1, 3)}.upload`;

@@ -98,7 +98,7 @@ async function follow(
  * fork is detected before any of it is stored.
  */
 async function catchUp(node: LightNode, ask: Ask): Promise<void> {
-  for (let reached = -1; node.height > reached; ) {
+  for (let reached = -1; node.height > reached;) {
     reached = node.height;
     const run = readHeaderRun((await ask(`headers/${reached}`, "cbor")) ?? new Uint8Array());
     if (run.kind !== "accept") throw refused(run);
@@ -119,7 +119,7 @@ async function followPointers(
   ask: Ask,
   note: (text: string) => void,
 ): Promise<void> {
-  for (let reached = -1; pointers.height > reached && pointers.height < node.height; ) {
+  for (let reached = -1; pointers.height > reached && pointers.height < node.height;) {
     reached = pointers.height;
     const encoded = await ask(`pointers/${reached + 1}`, "cbor");
     if (encoded === null)
@@ -145,7 +145,7 @@ function notesOnce(terminal: CliDependencies["terminal"], { json }: Flags): (tex
 }
 
 async function followRosterHistory(node: LightNode, ask: Ask, until: number): Promise<void> {
-  for (let above = node.rosterHistoryHeight; above < until; ) {
+  for (let above = node.rosterHistoryHeight; above < until;) {
     const entry = await ask(`trail/${above}`, "entry");
     if (entry === null) return;
     const taken = await node.addChange(entry);

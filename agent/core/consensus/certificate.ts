@@ -40,11 +40,7 @@ export type VerifyContext = {
 
 /** The codes with which a certificate is rejected. */
 export type CertificateRefusal =
-  | "UNKNOWN_VOTER"
-  | "TOO_FEW_VOTERS"
-  | "BAD_SIGNATURE"
-  | "ROUND_ZERO"
-  | "BAD_PREPARED_CLAIM";
+  "UNKNOWN_VOTER" | "TOO_FEW_VOTERS" | "BAD_SIGNATURE" | "ROUND_ZERO" | "BAD_PREPARED_CLAIM";
 
 /**
  * Builds a prepared certificate from the first q PREPAREs in roster order.

@@ -32,13 +32,7 @@ export type VisibleNetwork = {
 
 /** Why the gateway could not join a network. */
 export type WifiCause =
-  | "no-adapter"
-  | "radio-off"
-  | "not-found"
-  | "unsupported"
-  | "refused"
-  | "no-address"
-  | "interrupted";
+  "no-adapter" | "radio-off" | "not-found" | "unsupported" | "refused" | "no-address" | "interrupted";
 
 /** What the service last found. */
 export type WifiState = {

@@ -137,7 +137,7 @@ function isBetter(left: PriceRange, right: PriceRange): boolean {
 function filled(side: Side, volume: bigint, order: readonly MemberId[]): SideAmounts {
   const amounts = new Map<MemberId, Wh>();
   let left = volume;
-  for (let at = 0; at < side.length && left > 0n; ) {
+  for (let at = 0; at < side.length && left > 0n;) {
     // Offers with the same limit have the same claim, so none of them is filled before another.
     const limit = side[at]?.limit;
     let end = at + 1;

@@ -24,7 +24,7 @@ export function priceRuns(
   const lengths = new Map<bigint, bigint>();
   const add = (price: bigint, length: number) => length > 0 && addTo(lengths, price, BigInt(length));
 
-  for (let next = from; next <= to; ) {
+  for (let next = from; next <= to;) {
     const [policy] = policiesOver(intervalIndex(next), intervalIndex(to));
     const first = Math.max(next, policy?.from ?? to + 1);
     add(0n, first - next);

@@ -34,7 +34,7 @@ export function spansOfTimes(prices: readonly TimedPrice[], intervalMs: number):
   let shared = { at: -1, coveredMs: 0, sum: 0n };
 
   for (const { startMs, endMs, price } of prices)
-    for (let atMs = startMs; atMs < endMs; ) {
+    for (let atMs = startMs; atMs < endMs;) {
       const at = Math.floor(atMs / intervalMs);
       const to = Math.floor(endMs / intervalMs);
 

@@ -111,7 +111,7 @@ function worstOwnUse(
   let boughtWh = 0n;
   let soldWh = 0n;
   let gainingWh = 0n;
-  for (let buy = bought.pop(), sell = sold.pop(); buy && sell && buy.price < sell.price; ) {
+  for (let buy = bought.pop(), sell = sold.pop(); buy && sell && buy.price < sell.price;) {
     gainingWh = least(boughtWh + buy.wh, soldWh + sell.wh);
     if (boughtWh + buy.wh === gainingWh) [boughtWh, buy] = [gainingWh, bought.pop()];
     if (soldWh + sell.wh === gainingWh) [soldWh, sell] = [gainingWh, sold.pop()];

@@ -74,7 +74,7 @@ export function weeklySteps(
   const steps: PriceStep[] = [];
   const end = Math.min(to, from + Math.ceil(MAX_LISTED_MS / intervalMs));
 
-  for (let at = from; at < end; ) {
+  for (let at = from; at < end;) {
     const minute = minuteOfWeek(tariff, at, intervalMs);
     const index = tariff.week.findLastIndex((entry) => entry.minute <= minute);
     const entry = tariff.week[index];

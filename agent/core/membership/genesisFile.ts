@@ -44,11 +44,7 @@ export type GenesisFile = {
 
 /** The codes with which a genesis file is rejected. */
 export type GenesisFileRefusal =
-  | GenesisRefusal
-  | "RECOVERY_EPOCH"
-  | "RECOVERY_BACKWARDS"
-  | "RECOVERY_NO_VOTER"
-  | "RECOVERY_BLOCK_MISSING";
+  GenesisRefusal | "RECOVERY_EPOCH" | "RECOVERY_BACKWARDS" | "RECOVERY_NO_VOTER" | "RECOVERY_BLOCK_MISSING";
 
 /**
  * The maximum size of an adopted block and of its prepared certificate, which follow from the limits of

@@ -22,11 +22,7 @@ import { MAX_REMOVED, type RosterDelta } from "./rosterDelta.ts";
 
 /** The codes for a list that has no effect. */
 export type MeteringPointsRefusal =
-  | "POINT_METERS"
-  | "POINTS_TOO_MANY"
-  | "ROSTER_DUPLICATE"
-  | "ROSTER_FULL"
-  | "ROSTER_UNKNOWN_MEMBER";
+  "POINT_METERS" | "POINTS_TOO_MANY" | "ROSTER_DUPLICATE" | "ROSTER_FULL" | "ROSTER_UNKNOWN_MEMBER";
 
 /** Returns why a change of metering points cannot be applied to the roster, or null if it can. */
 export function meteringPointsFault(

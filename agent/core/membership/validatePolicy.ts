@@ -14,10 +14,7 @@ import type { PolicyTariff } from "./tariff.ts";
 
 /** The codes for a policy that is invalid regardless of other policies. */
 export type PolicyFormRefusal =
-  | "POLICY_OTHER_MICROGRID"
-  | "POLICY_RANGE"
-  | "POLICY_PRICES"
-  | "POLICY_BAD_SIGNATURE";
+  "POLICY_OTHER_MICROGRID" | "POLICY_RANGE" | "POLICY_PRICES" | "POLICY_BAD_SIGNATURE";
 
 /** The codes for a policy that conflicts with the deployed ones. */
 export type PolicySequenceRefusal = "POLICY_VERSION" | "POLICY_OVERLAPS" | "POLICY_NO_CURRENCY";

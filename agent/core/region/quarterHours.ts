@@ -13,7 +13,7 @@ export type Overlap = { readonly quarterHour: number; readonly fromMs: number; r
 /** Returns the parts of an interval, in the order of their quarter hours. */
 export function overlapsOf(startMs: number, intervalMs: number): readonly Overlap[] {
   const overlaps: Overlap[] = [];
-  for (let fromMs = 0; fromMs < intervalMs; ) {
+  for (let fromMs = 0; fromMs < intervalMs;) {
     const quarterHour = Math.floor((startMs + fromMs) / QUARTER_HOUR_MS);
     const toMs = Math.min(intervalMs, (quarterHour + 1) * QUARTER_HOUR_MS - startMs);
     overlaps.push({ quarterHour, fromMs, toMs });

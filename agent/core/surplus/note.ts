@@ -42,12 +42,7 @@ export type SignedNote = Note & { readonly signature: Uint8Array };
 
 /** The codes with which a received note is refused. */
 export type NoteRefusal =
-  | DecodeRefusal
-  | "NOTE_ABSURD"
-  | "NOTE_UNKNOWN_MEMBER"
-  | "NOTE_OFF_CLOCK"
-  | "NOTE_TOO_OFTEN"
-  | "NOTE_FORGED";
+  DecodeRefusal | "NOTE_ABSURD" | "NOTE_UNKNOWN_MEMBER" | "NOTE_OFF_CLOCK" | "NOTE_TOO_OFTEN" | "NOTE_FORGED";
 
 /** What a receiver knows when it validates a note. */
 export type NoteContext = {

@@ -77,9 +77,7 @@ export type SignedAnswer = {
 };
 
 export type RecoveryDocument =
-  | SignedRequest
-  | SignedAnswer
-  | { readonly kind: "genesis"; readonly file: Uint8Array };
+  SignedRequest | SignedAnswer | { readonly kind: "genesis"; readonly file: Uint8Array };
 
 const TAGS = { request: 0, answer: 1, genesis: 2 } as const;
 const flag = oneOf([true, false]);

@@ -249,7 +249,7 @@ class RowsBuilder {
   add(block: FinalBlock): void {
     addToNeighbours(this.#neighbours, finalLines(block, this.#keys));
     const blockEnd = block.header.to + 1;
-    for (let from: number = block.header.from; from < blockEnd; ) {
+    for (let from: number = block.header.from; from < blockEnd;) {
       const end = nextBoundary(from, this.#intervalMs, QUARTER_HOUR_MS);
       const to = Math.min(end, blockEnd);
       const isWhole = from === block.header.from && to === blockEnd;

@@ -125,7 +125,7 @@ class Pass {
   }
 
   async #fill({ first, last }: Heights): Promise<void> {
-    for (let at = first; at <= last; ) {
+    for (let at = first; at <= last;) {
       const skipped = await this.#unusableArchive(at);
       if (skipped !== null) this.#skippedArchives += 1;
       at = (skipped ?? (await this.#addUpDay({ first: at, last }))).last + 1;

@@ -124,7 +124,7 @@ function textOf(file: SeriesFile, bytes: Uint8Array): string {
 /** With the wrong separator a quote may seem to be open, so such a line is only left out. */
 function topOf(lines: readonly string[], separator: string): readonly Row[] {
   const top: Row[] = [];
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const { cells = [], lineCount = 1 } = cellsOf(lines, at, separator) ?? {};
     if (isFilled(cells)) top.push({ line: at + 1, cells });
     at += lineCount;
@@ -135,7 +135,7 @@ function topOf(lines: readonly string[], separator: string): readonly Row[] {
 async function* textRows(file: SeriesFile, lines: readonly string[], separator: string, firstLine: number) {
   let width = 0;
   let cellsSincePause = 0;
-  for (let at = firstLine - 1; at < lines.length; ) {
+  for (let at = firstLine - 1; at < lines.length;) {
     if (cellsSincePause >= CELLS_PER_PAUSE) {
       file.onProgress?.(at, lines.length);
       await pause();

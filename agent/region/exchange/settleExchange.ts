@@ -45,7 +45,7 @@ export async function settleExchange(region: Region, stopping?: AbortSignal, gra
   )) {
     await refreshDays(region, area, stopping);
     if (stopping?.aborted === true) return;
-    for (let isDue = true; isDue; ) {
+    for (let isDue = true; isDue;) {
       const closed = await database.transaction((queries) =>
         closeIfDue(region, queries, area, { startMs, graceMs }),
       );

@@ -77,7 +77,7 @@ export class RegionSupervisor<Started extends Running> {
 
   async #watch(): Promise<void> {
     const { signal } = this.#stopping;
-    for (let retries = 0; ; ) {
+    for (let retries = 0; ;) {
       await pause(
         this.#failure === null ? CHECK_EVERY_MS : backOff(retries, RETRY_MS.first, RETRY_MS.most),
         signal,

@@ -107,7 +107,7 @@ export function spread(
 /** Returns the largest share that {@link spread} keeps within the declared deficit of every interval. */
 export function shareWithinDeficit(supply: readonly SupplyPeriod[], { from, to }: GridPeriod): number {
   const covering: SupplyPeriod[] = [];
-  for (let at: number = from; at < to; ) {
+  for (let at: number = from; at < to;) {
     const period = gridPeriodAt(supply, at);
     if (period === null) return 0;
     covering.push(period);

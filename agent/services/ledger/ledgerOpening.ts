@@ -215,7 +215,7 @@ export async function* storedBlocks(
   to: Height,
   isScan = false,
 ): AsyncGenerator<StoredBlock> {
-  for (let at = above + 1; at <= to; ) {
+  for (let at = above + 1; at <= to;) {
     const run = await store.blocks(
       heightOf(at),
       Math.min(isScan ? SCAN_BLOCKS : RUN_BLOCKS, to - at + 1),

@@ -210,7 +210,7 @@ async function writeArchive(
   const differences = new Map<Height, BlockDifferences>();
   const finalBlocks = new FinalBlocks(context);
   let place: ChainPlace = opening;
-  for (let bytes = 0; place.height < last && bytes < FULL_ARCHIVE_BYTES; ) {
+  for (let bytes = 0; place.height < last && bytes < FULL_ARCHIVE_BYTES;) {
     const next = await inclusionProofAbove(modules, place, keys);
     inclusionProofs.push(next.excerpt);
     bytes += next.excerpt.length;

@@ -139,7 +139,7 @@ async function fetchBlocks(
   until: Height,
 ): Promise<Verdict<readonly CertifiedBlock[]>> {
   const blocks: CertifiedBlock[] = [];
-  for (let bytes = 0; above + blocks.length < until; ) {
+  for (let bytes = 0; above + blocks.length < until;) {
     await pause(clock, REQUEST_GAP_MS);
     const received = await ask(
       encodeSyncRequest({ ...BLANK_SUMMARY, knows, head: height(above + blocks.length) }, roster),

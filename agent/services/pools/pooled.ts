@@ -8,10 +8,7 @@ import { accept, ignore, type Verdict } from "../../core/verdict.ts";
 
 /** The codes with which the pool refuses a reading. */
 export type PoolRefusal =
-  | "READING_DUPLICATE"
-  | "READING_CONTRADICTED"
-  | "READING_TOO_FAR"
-  | "READING_TOO_MANY_LATE";
+  "READING_DUPLICATE" | "READING_CONTRADICTED" | "READING_TOO_FAR" | "READING_TOO_MANY_LATE";
 
 /** A pooled reading and its arrival time. If `other` contradicts it, neither is offered. */
 export type Pooled = HeldReading & { readonly other: HeldReading | null };

@@ -50,14 +50,7 @@ export type StatusFacts = {
 
 /** The fields that describe the other gateways. */
 type StreetField =
-  | "voters"
-  | "settlement"
-  | "sync"
-  | "neighbours"
-  | "routes"
-  | "reach"
-  | "confirmedBy"
-  | "homes";
+  "voters" | "settlement" | "sync" | "neighbours" | "routes" | "reach" | "confirmedBy" | "homes";
 
 /** Returns the fields that describe the gateway itself and its ledger. */
 export function statusView(

@@ -61,7 +61,7 @@ async function allLines(
   onProgress: OnProgress,
 ): Promise<readonly LineView[] | null> {
   const lines: LineView[] = [];
-  for (let before: number | null = to; before !== null; ) {
+  for (let before: number | null = to; before !== null;) {
     const endpoint: string = `lines?from=${from}&to=${before}`;
     const answer = await askHousehold<LinesView>(endpoint);
     if (answer.kind !== "done") return null;

@@ -15,8 +15,7 @@ import type { CommitRequest } from "./accountsRequests.ts";
 
 /** What a request has proved. Anybody can make a key file, so only a signature on the ledger proves its key. */
 export type Proof =
-  | { readonly kind: "none" | "password" }
-  | { readonly kind: "key"; readonly admin: Identity };
+  { readonly kind: "none" | "password" } | { readonly kind: "key"; readonly admin: Identity };
 
 type OpenKeyFile = (sealed: Uint8Array, passphrase: string) => Promise<Identity>;
 type Signer = "password" | "key-file";

@@ -20,8 +20,7 @@ type Device = (act: (meter: Meter) => Promise<void>) => Promise<void>;
 
 /** The values of a sample, or a pattern for the cause of a refusal. */
 type Expected =
-  | readonly [importWh: bigint | null, exportWh: bigint | null, powerW: number, warning?: string]
-  | RegExp;
+  readonly [importWh: bigint | null, exportWh: bigint | null, powerW: number, warning?: string] | RegExp;
 
 type Case = readonly [name: string, device: Device, expected: Expected];
 

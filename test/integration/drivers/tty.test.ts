@@ -49,7 +49,7 @@ test("a client that sets nothing gets no translated byte and no echo", async () 
   const client = await open(tty.path, CLIENT_FLAGS);
   tty.write(CONTROL_BYTES);
   const buffer = new Uint8Array(CONTROL_BYTES.length);
-  for (let length = 0; length < buffer.length; )
+  for (let length = 0; length < buffer.length;)
     length += (await client.read(buffer, length, buffer.length - length)).bytesRead;
   assert.equal(buffer, CONTROL_BYTES);
   assert.equal(received, []);

@@ -95,7 +95,7 @@ test("the lines are those of the statement, and each passes the browser's check"
   withBooks(async ({ open, rows }) => {
     const queries = open();
     const lines = [] as LineView[];
-    for (let to: number | null = 1e9; to !== null; ) {
+    for (let to: number | null = 1e9; to !== null;) {
       const found = await queries.lines({ from: 0, to });
       lines.unshift(...found.lines.toReversed());
       to = found.before;

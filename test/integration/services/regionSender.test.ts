@@ -56,7 +56,7 @@ test("leaves the uploads to the DSO, and the next candidate checks every second 
 
   // The DSO misses the block that the next check follows, so that check must already upload it.
   const passToCheck = async () => {
-    for (region.requests.length = 0; !region.requests.some(({ from }) => from === candidate); )
+    for (region.requests.length = 0; !region.requests.some(({ from }) => from === candidate);)
       await street.pass(1, ENERGIES);
   };
   await passToCheck();

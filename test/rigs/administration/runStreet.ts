@@ -229,7 +229,7 @@ async function settle(session: Session): Promise<void> {
     model.listed.filter(({ view }) => view.state === "waiting").length +
     [...model.deployed.values()].filter(isUnderWay).length;
   await street.repair();
-  for (let idle = 0; idle < PATIENCE_INTERVALS; ) {
+  for (let idle = 0; idle < PATIENCE_INTERVALS;) {
     const before = waiting();
     await street.pass(LAST_INTERVALS);
     await readReports(session);

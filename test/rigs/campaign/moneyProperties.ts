@@ -10,10 +10,7 @@ import type { Policy } from "../../../agent/core/membership/policy.ts";
 
 /** The name of a violated property. */
 export type MoneyViolation =
-  | "coins-not-conserved"
-  | "money-not-parallel"
-  | "price-out-of-bounds"
-  | "account-wrong";
+  "coins-not-conserved" | "money-not-parallel" | "price-out-of-bounds" | "account-wrong";
 
 /**
  * Checks one settled interval, and returns the violated properties. `settlement` and `after` are the results under

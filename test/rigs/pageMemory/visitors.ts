@@ -56,7 +56,7 @@ export class Visitors {
   async fillCaches(from: number, to: number): Promise<void> {
     for (let first = from - PERIODS; first < from; first += PERIODS_PER_REQUEST)
       await this.#read(sumsPath(first, PERIODS_PER_REQUEST, 1));
-    for (let isComplete = false; !isComplete; )
+    for (let isComplete = false; !isComplete;)
       ({ isComplete } = JSON.parse(await this.#read(`${HOUSEHOLD}/street?from=${from}&to=${to}`)));
   }
 

@@ -120,7 +120,7 @@ function keeper(model: CutModel, writes: number, draw: () => number): (index: nu
 
 function readPages(pages: Pages, offset: number, length: number): Buffer {
   const result = Buffer.alloc(length);
-  for (let done = 0; done < length; ) {
+  for (let done = 0; done < length;) {
     const at = offset + done;
     const inPage = at % PAGE_BYTES;
     const page = pages.get(Math.floor(at / PAGE_BYTES));
@@ -133,7 +133,7 @@ function readPages(pages: Pages, offset: number, length: number): Buffer {
 
 /** Replaces pages instead of modifying them, because images share pages with the disk. */
 function writePages(pages: Map<number, Buffer>, offset: number, bytes: Buffer): void {
-  for (let done = 0; done < bytes.length; ) {
+  for (let done = 0; done < bytes.length;) {
     const at = offset + done;
     const number = Math.floor(at / PAGE_BYTES);
     const inPage = at % PAGE_BYTES;

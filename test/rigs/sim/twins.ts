@@ -186,7 +186,7 @@ function deliver(
   runs: readonly TwinReplica[],
   isTransient: (message: Message, from: number, to: number) => boolean,
 ): void {
-  for (let isNews = true; isNews; ) {
+  for (let isNews = true; isNews;) {
     isNews = false;
     for (const [from, sender] of runs.entries())
       for (const message of [...sender.sent])

@@ -16,7 +16,7 @@ export async function blockWith(
   from: number,
   isWanted: (block: Block) => boolean,
 ): Promise<Block> {
-  for (let at = from; ; ) {
+  for (let at = from; ;) {
     const stored = await agentClient(join(directory, "agent.sock"))
       .block(height(at))
       .catch(() => null);

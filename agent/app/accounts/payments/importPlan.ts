@@ -104,13 +104,7 @@ export type QuestionReason =
   | "unknown-status";
 
 export type SkipReason =
-  | "no-account"
-  | "not-final"
-  | "zero"
-  | "unreadable"
-  | "other-currency"
-  | "outside-period"
-  | "answer";
+  "no-account" | "not-final" | "zero" | "unreadable" | "other-currency" | "outside-period" | "answer";
 
 export type RowOutcome =
   | { readonly kind: "book"; readonly reason: BookReason; readonly booking: PaymentBooking }

@@ -59,8 +59,7 @@ type Planning = SepaRequest &
   Pick<SepaBatch, "issuer" | "creditorId"> & { readonly time: LocalTime; readonly today: string };
 type Obstacle = Pick<SkippedOrder, "reason" | "why">;
 type Outcome =
-  | { readonly order: SepaOrder; readonly warnings: readonly string[] }
-  | { readonly skipped: SkippedOrder };
+  { readonly order: SepaOrder; readonly warnings: readonly string[] } | { readonly skipped: SkippedOrder };
 
 /**
  * Plans a batch without recording it.

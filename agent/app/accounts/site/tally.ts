@@ -20,15 +20,7 @@ export const MAX_PRICES = 12;
  * difference) hold energy only. Together they are the energy that the other categories put a price on.
  */
 export type TallyKind =
-  | "metered"
-  | "gap"
-  | "local"
-  | "supplier"
-  | "sold"
-  | "fed-in"
-  | "late"
-  | "standing"
-  | "other";
+  "metered" | "gap" | "local" | "supplier" | "sold" | "fed-in" | "late" | "standing" | "other";
 
 /** A point's net import in Wh, and the change of its account in micro-coins. */
 export type Sum = { wh: bigint; amount: bigint };

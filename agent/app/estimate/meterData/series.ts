@@ -42,7 +42,7 @@ export function resample(
   const open = { interval: from, milliWh: 0, coveredMs: 0 };
   slots.forEach(({ startMs, lengthMs }, index) => {
     const total = milliWhAt(index);
-    for (let doneMs = 0, given = 0; doneMs < lengthMs; ) {
+    for (let doneMs = 0, given = 0; doneMs < lengthMs;) {
       const interval = Math.floor((startMs + doneMs) / intervalMs);
       const untilMs = Math.min(lengthMs, (interval + 1) * intervalMs - startMs);
       const due = Math.round(total * (untilMs / lengthMs));

@@ -23,7 +23,7 @@ export async function* rosterHistoryOf(
   above: Height,
   until: number,
 ): AsyncGenerator<StoredChange, void> {
-  for (let at = above; at < until; ) {
+  for (let at = above; at < until;) {
     const change = await history.changeAbove(at);
     if (change === null || change.height > until) return;
     yield change;

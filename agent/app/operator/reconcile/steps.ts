@@ -29,7 +29,7 @@ export function longestIntervalMs({ edgesMs, shared }: PointSeries): number {
 /** Returns the local days of a span. The first and the last are clipped to it. */
 export function daysOf(span: TimeSpan, time: LocalTime): readonly Day[] {
   const days: Day[] = [];
-  for (let { fromMs } = span; fromMs < span.toMs; ) {
+  for (let { fromMs } = span; fromMs < span.toMs;) {
     const date = dateAt(time, fromMs);
     const toMs = Math.min(span.toMs, time.instantOf(laterDate(date, 1)));
     days.push({ date, fromMs, toMs });

@@ -25,11 +25,7 @@ export type ChainPlace = { readonly height: Height; readonly head: Hash };
 
 /** The error codes for a broken link between blocks. */
 export type LinkRefusal =
-  | DecodeRefusal
-  | "BLOCK_WRONG_CHAIN"
-  | "BLOCK_WRONG_HEIGHT"
-  | "BLOCK_WRONG_PARENT"
-  | "BLOCK_WRONG_HASH";
+  DecodeRefusal | "BLOCK_WRONG_CHAIN" | "BLOCK_WRONG_HEIGHT" | "BLOCK_WRONG_PARENT" | "BLOCK_WRONG_HASH";
 
 /** The error codes with which a certified state can be refused. */
 export type CertifiedStateRefusal = BlockRefusal | "STATE_DIFFERS";

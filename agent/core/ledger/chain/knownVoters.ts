@@ -31,12 +31,7 @@ export type KnownVoters = VoterFacts & Pick<LedgerState, "rosterChanges">;
 
 /** The error codes with which an entry can be refused. */
 export type RosterHistoryRefusal =
-  | DecodeRefusal
-  | BlockRefusal
-  | "TRAIL_ORDER"
-  | "TRAIL_GAP"
-  | "TRAIL_UNPROVEN"
-  | "TRAIL_NO_VOTERS";
+  DecodeRefusal | BlockRefusal | "TRAIL_ORDER" | "TRAIL_GAP" | "TRAIL_UNPROVEN" | "TRAIL_NO_VOTERS";
 
 /** The error codes for a history that does not match the state at its end. */
 export type RosterHistoryEndRefusal = "TRAIL_INCOMPLETE" | "TRAIL_OTHER";

@@ -11,11 +11,7 @@ export type CsvSeparator = "," | ";" | "\t";
 
 /** Untrusted text, a number, whole micro-coins to be written as ledger units, or a number with fixed decimals. */
 export type CsvCell =
-  | string
-  | number
-  | bigint
-  | { readonly coins: string | bigint }
-  | { readonly figure: string };
+  string | number | bigint | { readonly coins: string | bigint } | { readonly figure: string };
 
 /**
  * Matches text that a spreadsheet would evaluate as a formula. The library's own guard misses a formula after a space.

@@ -151,7 +151,7 @@ export function keysOf(
   if (keys.size === 0 && households.has(MAIN_METERING_POINT) && isSiteAccount(name))
     keys.add(name as string as MemberId);
   // A replaced key and its replacement belong to the same household, even if their names differ.
-  for (let isGrowing = keys.size > 0; isGrowing; ) {
+  for (let isGrowing = keys.size > 0; isGrowing;) {
     isGrowing = false;
     for (const [before, after] of successors) {
       if (keys.has(before) === keys.has(after)) continue;

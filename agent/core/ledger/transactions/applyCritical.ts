@@ -12,10 +12,7 @@ import type { ContentOf } from "../state/transactionKinds.ts";
 
 /** The reasons for which a `critical` transaction has no effect. */
 export type CriticalRefusal =
-  | "CRITICAL_NEEDS_VOTE"
-  | "CRITICAL_NO_CHANGE"
-  | "CRITICAL_TOO_MANY"
-  | "ROSTER_UNKNOWN_MEMBER";
+  "CRITICAL_NEEDS_VOTE" | "CRITICAL_NO_CHANGE" | "CRITICAL_TOO_MANY" | "ROSTER_UNKNOWN_MEMBER";
 
 /**
  * Gives a member the critical status or ends it. The limit is the same as for a member vote.

@@ -23,12 +23,7 @@ import type { SwapStatement, TransactionSigner } from "../state/transaction.ts";
 
 /** The reasons for which a swap has no effect. */
 export type SwapEffectRefusal =
-  | SwapRefusal
-  | "ROSTER_IN_FLIGHT"
-  | "SWAP_NOT_METER"
-  | "SWAP_REGISTERS"
-  | "SWAP_RANGE"
-  | "SWAP_SERIAL_TAKEN";
+  SwapRefusal | "ROSTER_IN_FLIGHT" | "SWAP_NOT_METER" | "SWAP_REGISTERS" | "SWAP_RANGE" | "SWAP_SERIAL_TAKEN";
 
 /**
  * Replaces one of the signer's meters.

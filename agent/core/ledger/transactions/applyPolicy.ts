@@ -24,11 +24,7 @@ import { GRID_ADMIN, type TransactionSigner } from "../state/transaction.ts";
 
 /** The reasons for which a policy has no effect. */
 export type PolicyEffectRefusal =
-  | PolicyFormRefusal
-  | PolicySequenceRefusal
-  | "POLICY_NOT_GRID_ADMIN"
-  | "POLICY_PAST"
-  | "POLICY_TOO_MANY";
+  PolicyFormRefusal | PolicySequenceRefusal | "POLICY_NOT_GRID_ADMIN" | "POLICY_PAST" | "POLICY_TOO_MANY";
 
 /** The reasons for which an issue of ledger units has no effect. */
 export type IssueEffectRefusal = "ISSUE_NOT_GRID_ADMIN" | "ISSUE_NOT_MEMBER" | "ISSUE_RANGE";

@@ -51,11 +51,7 @@ const ENDED_GRANT_SECONDS = 90 * DAY_SECONDS;
 
 /** The reasons for which a `records` transaction has no effect. */
 export type RecordsRefusal =
-  | InquiryRefusal
-  | "RECORDS_NOT_PERMITTED"
-  | "RECORDS_SPAN"
-  | "RECORDS_TOO_MANY"
-  | "RECORDS_NO_GRANT";
+  InquiryRefusal | "RECORDS_NOT_PERMITTED" | "RECORDS_SPAN" | "RECORDS_TOO_MANY" | "RECORDS_NO_GRANT";
 
 type OwnAct = Exclude<RecordsAct, { kind: "terms" | "decisions" | "inquiry" | "answer" }>;
 type EntryVerdict = Verdict<RegisterEntry, RecordsRefusal>;

@@ -20,10 +20,7 @@ import { ABSENT_CERTIFICATES } from "./absences.ts";
 
 /** The reasons for which a roster change has no effect. */
 export type RosterEffectRefusal =
-  | RosterChangeRefusal
-  | "ROSTER_NOT_ENTITLED"
-  | "ROSTER_NOT_ABSENT"
-  | "ROSTER_IN_FLIGHT";
+  RosterChangeRefusal | "ROSTER_NOT_ENTITLED" | "ROSTER_NOT_ABSENT" | "ROSTER_IN_FLIGHT";
 
 export { ACTIVE_AFTER } from "../state/pendingChange.ts";
 

@@ -44,10 +44,7 @@ export type TransactionRefusal =
 
 /** The error codes with which a block's transactions can be refused. */
 export type TransactionsRefusal =
-  | TransactionRefusal
-  | "TRANSACTION_ORDER"
-  | "TRANSACTION_GAP"
-  | "TRANSACTIONS_TOO_MANY";
+  TransactionRefusal | "TRANSACTION_ORDER" | "TRANSACTION_GAP" | "TRANSACTIONS_TOO_MANY";
 
 /**
  * Decides whether a transaction may wait for a block, by checking its sequence number, signer and signature.

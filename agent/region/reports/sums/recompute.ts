@@ -37,7 +37,7 @@ export async function recomputePass(region: Region, stopping?: AbortSignal): Pro
 
 /** Recomputes everything that was marked before the call. */
 export async function recomputePending(region: Region): Promise<void> {
-  for (let hasMore = true; hasMore; ) hasMore = await recomputePass(region);
+  for (let hasMore = true; hasMore;) hasMore = await recomputePass(region);
 }
 
 /** Counts the days that wait for their recomputation. */

@@ -61,7 +61,7 @@ async function statementOf({ logins }: SteeredRegion, month = "2027-03"): Promis
 /** Saves a street's genesis and all its blocks as files, and returns their names. */
 async function savedFiles({ directory }: SteeredRegion, street: SimulatedStreet): Promise<readonly string[]> {
   const contents = [street.genesisFile];
-  for (let from = 1; from <= street.state.height; ) {
+  for (let from = 1; from <= street.state.height;) {
     const upload = await street.uploadFrom(from);
     contents.push(await street.sign(upload));
     from += upload.blocks.length;

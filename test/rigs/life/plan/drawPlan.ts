@@ -65,7 +65,7 @@ function drawIncidents(random: Random, name: ArrangementName, usable: Period, pl
   const incidents: Incident[] = [];
   const endHour = usable.atHour + usable.hours;
   let atHour = usable.atHour + between(random, 0, 2 * CALM_HOURS);
-  for (let isExtended = false; atHour < endHour; ) {
+  for (let isExtended = false; atHour < endHour;) {
     const kind = pick(random, INCIDENT_KINDS);
     const meter = Math.floor(random() * ARRANGEMENTS[name].meters.length);
     const longest = LONGEST_HOURS[kind] ?? USUAL_LONGEST_HOURS;

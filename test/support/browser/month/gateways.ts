@@ -84,7 +84,7 @@ export async function untilFinal(tab: Tab, gateway: MonthGateway): Promise<void>
     while (job.kind === "running") job = await (await fetch("/page/v1/accounts/jobs/" + job.id)).json();
     return { waiting: job.result.waiting, changing: job.result.changing };
   })()`;
-  for (let blocks = 0; ; ) {
+  for (let blocks = 0; ;) {
     const { waiting, changing } = await tab.evaluate(ask);
     if (waiting === 0 && changing === null) return;
     if (blocks === MAX_BLOCKS) throw new Error(`a change is not final after ${MAX_BLOCKS} blocks`);

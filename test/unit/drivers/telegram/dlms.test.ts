@@ -244,7 +244,7 @@ function hear(
 ): unknown[] {
   const selector = new TelegramSelector(format, key);
   const heard = [] as unknown[];
-  for (let from = 0, to = 0; to < stream.length; ) {
+  for (let from = 0, to = 0; to < stream.length;) {
     to += pieceBytes;
     for (
       let found = findTelegram(stream.subarray(from, to), key);

@@ -19,11 +19,7 @@ import { GRID_ADMIN, type TransactionSigner } from "../../state/transaction.ts";
 
 /** The reasons for which a `cut` transaction has no effect. */
 export type DisconnectionRefusal =
-  | "TRANSACTION_NOT_GRID_ADMIN"
-  | "ACKNOWLEDGE_NO_ORDER"
-  | "CUT_NO_POINT"
-  | "CUT_NOT_WARNED"
-  | "CUT_PROTECTED";
+  "TRANSACTION_NOT_GRID_ADMIN" | "ACKNOWLEDGE_NO_ORDER" | "CUT_NO_POINT" | "CUT_NOT_WARNED" | "CUT_PROTECTED";
 
 /** Applies a `cut` transaction. `context` must have the roster of the block. */
 export function applyDisconnectionAct(
