@@ -2,7 +2,6 @@
  * The entry point of edso. This part has no bytecode, because running it would run a command, so it only
  * imports the rest.
  */
-import "./base/compat.ts";
 
 /**
  * Resolves when the command has finished. The launcher awaits it, because the parts are scripts and cannot

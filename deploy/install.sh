@@ -15,9 +15,19 @@ WORK_FOLDER=/var/tmp
 NEEDED_MEGABYTES=2000
 # The build takes about 850 MiB. A board with 1 GB has about 900 MiB, and a Zero 2 W has 426.
 NEEDED_MEMORY_MIB=850
-OLDEST_NODE=20.19
 # Another run of apt, such as the daily one, may hold its lock after a boot.
 LOCK_SECONDS=600
+# The builder runs this. It builds with the Node.js that the package includes, after checking its pinned hash.
+# shellcheck disable=SC2016
+BUILD='export npm_config_loglevel=error npm_config_update_notifier=false
+  pinned=deploy/deb/architectures.ts
+  version=$(sed -nE "s/^export const NODE_VERSION = .([0-9.]+).*/\1/p" $pinned)
+  archive=../$(npm pack --pack-destination .. "node-linux-$(node --print process.arch)@$version")
+  hash=$(sha512sum "$archive" | cut -c 1-128 | tr a-f A-F | basenc --base16 --decode | base64 --wrap 0)
+  grep -qF "sha512-$hash\"" $pinned || { echo "Node.js $version does not match its pinned hash." >&2; exit 1; }
+  tar --extract --file "$archive" --directory .. package/bin/node
+  npm ci --include=dev --ignore-scripts --no-audit --no-fund
+  ../package/bin/node --import tsx deploy/deb/main.ts --arch "$1" --out ../out'
 
 # Usage: fail STATUS LINE ...
 # The statuses are those of sysexits.h.
@@ -66,13 +76,6 @@ has_key() {
   [ -n "$keys" ] || [ -e "$1" ]
 }
 
-require_node() {
-  dpkg --compare-versions "$1" ge "$OLDEST_NODE" ||
-    fail 69 "Building edso needs Node.js $OLDEST_NODE or later, but $2 Node.js $1." \
-      'Use Debian 13 or Raspberry Pi OS 13, or build the package on another computer.' \
-      'See docs/guides/install.md.'
-}
-
 check_system() {
   [ -f "$sources/package-lock.json" ] ||
     fail 66 'The sources of edso are incomplete. Unpack the whole ZIP file, and run deploy/install.sh in its folder.'
@@ -103,17 +106,13 @@ update_lists() {
     fail 69 'apt could not read its package lists. Check the internet connection and the date, and try again.'
 }
 
-install_node() {
+# Debian's Node.js is too old for edso, so it only runs npm. The Node.js that builds the package needs libatomic1.
+install_npm() {
   update_lists
   missing=
-  if command -v node >/dev/null; then
-    require_node "$(node --print process.versions.node)" 'this computer has'
-  else
-    offered=$(apt-cache --no-all-versions show nodejs | sed -nE 's/^Version: ([0-9]+:)?([0-9.]+).*/\2/p')
-    [ -z "$offered" ] || require_node "$offered" 'this system offers'
-    missing=nodejs
-  fi
+  command -v node >/dev/null || missing=nodejs
   command -v npm >/dev/null || missing="$missing npm"
+  dpkg --status libatomic1 >/dev/null 2>&1 || missing="$missing libatomic1"
   [ -n "$missing" ] || return 0
   # shellcheck disable=SC2086
   apt_get -qq --no-install-recommends install ca-certificates $missing >/dev/null
@@ -130,9 +129,7 @@ build() {
   tar --extract --directory "$work/sources" --no-same-owner --file "$work/sources.tar"
   chown -R -h "$BUILDER:" "$work"
   chmod -R u+rwX "$work"
-  (cd "$work/sources" && runuser -u "$BUILDER" -- env HOME="$work" TMPDIR="$work/tmp" sh -c \
-    'npm ci --include=dev --ignore-scripts --no-audit --no-fund --no-update-notifier --loglevel=error &&
-      npm run --silent deb -- --arch "$1" --out ../out' sh "$architecture") ||
+  (cd "$work/sources" && runuser -u "$BUILDER" -- env HOME="$work" TMPDIR="$work/tmp" sh -ec "$BUILD" sh "$architecture") ||
     fail 70 'The build failed, and edso was neither installed nor changed. The lines above name the cause.'
 }
 
@@ -159,7 +156,7 @@ trap 'exit 130' HUP INT TERM
 chmod 755 "$work"
 
 echo 'Step 1 of 3: installing the build tools.'
-install_node
+install_npm
 echo 'Step 2 of 3: building the package. This takes several minutes on a Raspberry Pi.'
 build
 echo 'Step 3 of 3: installing the package.'

@@ -27,7 +27,7 @@ jobs:
     timeout-minutes: ${{ inputs.release && 300 || github.event_name == 'schedule' && 150 || 60 }}
     container:
       # The script installs Debian's packages. The tests need network namespaces, FUSE and loop devices.
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --init --volume /dev:/dev
     steps:
       - uses: actions/checkout@v4
@@ -48,7 +48,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npm audit --include=dev --audit-level=high
 
   tarball:
@@ -60,7 +60,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci --ignore-scripts --no-audit --no-fund && npm pack
       - uses: actions/upload-artifact@v4
         with:
@@ -87,7 +87,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - uses: actions/download-artifact@v4
         with:
           name: tarball

@@ -46,7 +46,7 @@ jobs:
     timeout-minutes: 45
     environment: release
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init
     steps:
       - uses: actions/checkout@v4

@@ -10,8 +10,7 @@ export type Encoding = (typeof ENCODINGS)[number];
 
 /** Decodes a whole file, without its byte-order mark. */
 export function decodeAs(bytes: Uint8Array, encoding: Encoding): string {
-  // Without `stream`, Node 20 reads Windows-1252 as Latin-1, and so turns € and š into control characters.
-  return new TextDecoder(encoding).decode(bytes, { stream: encoding === "windows-1252" });
+  return new TextDecoder(encoding).decode(bytes);
 }
 
 /**

@@ -70,7 +70,7 @@ export function xmlParser(
   handlers: XmlHandlers,
   refuse: Refusal,
 ): { write(text: string): void; close(): void } {
-  const parser = sax.parser(true, { strictEntities: true } as sax.SAXOptions);
+  const parser = sax.parser(true, { strictEntities: true });
   const tree = treeBuilder(handlers, refuse);
   const localName = nameTable(refuse);
   let attributes: [string, string][] = [];

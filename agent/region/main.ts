@@ -1,5 +1,4 @@
 /** The entry point of the regional service's program. */
-import "../base/compat.ts";
 import { runRegion } from "./cli/runRegion.ts";
 
 process.exitCode = await runRegion(process.argv.slice(2));

@@ -33,7 +33,8 @@ export async function answerDevice(
   if (!isDeviceKeyCall(req.method, req.path)) return refuse(context, 403, "PAGE_DEVICE_KEY", { device });
   const tooLong = await limitBody(MAX_BODY_BYTES)(context, async () => {});
   if (tooLong) return tooLong;
-  const asked = req.method === "GET" ? undefined : await req.json().catch(() => null);
+  const asked =
+    req.method === "GET" ? undefined : await req.json<{ device?: unknown } | null>().catch(() => null);
   // The agent refuses a body that names no device, and says what is missing.
   if ((asked?.device ?? device) !== device) return refuse(context, 403, "PAGE_DEVICE_KEY", { device });
 

@@ -10,7 +10,7 @@ import { DEFERRED } from "../launch/program.ts";
  * a global or another module, so its part loads in the order of the imports.
  */
 const WITHOUT_SIDE_EFFECTS =
-  /^(agent\/(?!base\/compat\.ts)|drivers\/)|node_modules\/(@ipld|@leichtgewicht|@noble|@scure|adm-zip|bonjour-service|cborg|csv-parse|csv-stringify|dns-packet|eventsource-parser|fast-deep-equal|ibantools|jschardet|multicast-dns|multiformats|sax|smol-toml|temporal-polyfill|temporal-utils|thunky|uqr|yaml)\//;
+  /^(agent\/|drivers\/)|node_modules\/(@ipld|@leichtgewicht|@noble|@scure|adm-zip|bonjour-service|cborg|csv-parse|csv-stringify|dns-packet|eventsource-parser|fast-deep-equal|ibantools|jschardet|multicast-dns|multiformats|sax|smol-toml|temporal-polyfill|temporal-utils|thunky|uqr|yaml)\//;
 
 /** Returns the names of the parts that may be deferred. A native module loads early, because an update replaces it. */
 export function deferrableParts({ outputs }: Metafile): ReadonlySet<string> {

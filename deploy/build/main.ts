@@ -1,6 +1,6 @@
 /**
  * Builds agent/main.ts into dist/edso.js with its parts and their bytecode (docs/contributing/program.md). The result runs
- * on Node 20 with the production node_modules next to it. The build also writes the licences of the bundled
+ * with the production node_modules next to it. The build also writes the licences of the bundled
  * packages to dist/THIRD-PARTY-NOTICES, and lists the sources in dist/metafile.json and dist/browser-metafile.json.
  * It builds the manual into dist/manual. It builds the regional service into dist/region, which is complete and can be
  * copied to a server, and lists its sources in dist/region-metafile.json.

@@ -38,13 +38,13 @@ export async function partsFile(
 }
 
 /**
- * Converts a part into a script, because Node 20 provides bytecode for scripts but not for modules.
+ * Converts a part into a script, because Node provides bytecode for scripts but not for modules.
  * Identifiers are not minified, because stack traces and error names use them.
  */
 async function asScript(path: string, text: string): Promise<readonly [name: string, text: string]> {
   const { code } = await transform(await withPlainExports(text), {
     format: "cjs",
-    target: "node20",
+    target: "node26",
     supported: { "dynamic-import": false },
     minifyWhitespace: true,
     minifySyntax: true,

@@ -106,7 +106,7 @@ function bundle(entry: string, options: BuildOptions, patches: readonly Patch[] 
       bundle: true,
       platform: "node",
       format: "esm",
-      target: "node20",
+      target: "node26",
       mainFields: ["module", "main"],
       // The only dependencies are native modules, which look for their binaries next to their own files.
       external: Object.keys(manifest.dependencies),

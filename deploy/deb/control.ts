@@ -10,7 +10,7 @@ import { settingsOf, unitsOf } from "./systemFiles.ts";
  * The minimum library versions that Node.js and the native modules of every gateway were linked against. Debian 10 has
  * them.
  */
-const LIBRARIES = ["libc6 (>= 2.28)", "libgcc-s1", "libstdc++6 (>= 6)"];
+const LIBRARIES = ["libatomic1", "libc6 (>= 2.28)", "libgcc-s1", "libstdc++6 (>= 6)"];
 /**
  * Automatic connections need libc6 2.33 for sodium-native, and simulated meters need 2.34 for node-pty on arm64. Both
  * modules are loaded only on demand, so an older system may still update. Debian 12 has this version.

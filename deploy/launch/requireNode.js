@@ -5,11 +5,12 @@
 
 /** @source sysexits.h, EX_UNAVAILABLE */
 const EXIT_UNAVAILABLE = 69;
+const OLDEST_NODE = 26;
 
-if (process.getBuiltinModule === undefined) {
+if (Number.parseInt(process.versions.node, 10) < OLDEST_NODE) {
   console.error(
-    `edso needs Node.js 20.19, 22.12 or a later version, but this is Node.js ${process.versions.node}.\n` +
-      "Debian 13 and Raspberry Pi OS 13 include a suitable one. On other systems, install it from https://nodejs.org.",
+    `edso needs Node.js ${OLDEST_NODE} or later, but this is Node.js ${process.versions.node}.\n` +
+      "Install it from https://nodejs.org.",
   );
   process.exit(EXIT_UNAVAILABLE);
 }

@@ -15,7 +15,7 @@ const ONE_THREAD = "--no-parallel-scavenge --no-concurrent-array-buffer-sweeping
  */
 const SMALL = {
   on: "--no-sparkplug --optimize-for-size",
-  // On Node 20, `--optimize-for-size` also sets the size of the young generation.
+  // `--optimize-for-size` also sets the size of the young generation.
   off: "--sparkplug --no-optimize-for-size --max-semi-space-size=0",
 };
 /**
@@ -36,9 +36,7 @@ const EARLY_FLUSH = {
   on: `${MAGLEV_ONLY.on} --bytecode-old-age=2 --invocation-count-for-feedback-allocation=64`,
   off: `${MAGLEV_ONLY.off} --bytecode-old-age=6 --invocation-count-for-feedback-allocation=8`,
 };
-/** The first release of Node that uses Maglev whenever it is built with it. */
-const MAGLEV_SINCE = 24;
-/** A small Buffer keeps the whole pool alive from which it was cut. Newer releases of Node make pools of 64 KiB. */
+/** A small Buffer keeps the whole pool alive from which it was cut. Node makes pools of 64 KiB. */
 const BUFFER_POOL_BYTES = 8_192;
 
 /**
@@ -93,6 +91,5 @@ export function keepHeapSmall(): Loading {
 }
 
 function hasMaglev(): boolean {
-  const isBuilt = Boolean(Reflect.get(process.config.variables, "v8_enable_maglev"));
-  return isBuilt && Number.parseInt(process.versions.node, 10) >= MAGLEV_SINCE;
+  return Boolean(Reflect.get(process.config.variables, "v8_enable_maglev"));
 }

@@ -84,7 +84,7 @@ export class SimulatedTty {
     pair.slave.on("error", () => {});
     pair.master.on("error", () => {});
     // Nothing may be echoed or translated before a client configures the port. Both ends share these
-    // settings, and Node 24 reverts them when it closes the stream that set them, so they are set on the end
+    // settings, and Node reverts them when it closes the stream that set them, so they are set on the end
     // that stays open.
     pair.master.setRawMode(true);
     // Keep the device open so that clients can connect and disconnect, but use a handle that never reads.

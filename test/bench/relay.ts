@@ -3,7 +3,6 @@
  * members are bare libp2p nodes on loopback. Each reserves a slot, connects to the same two members and pings as a
  * gateway does. Random bytes stand for the gateways' messages.
  */
-import "../../agent/base/compat.ts";
 import { execFileSync, fork } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";

@@ -1,7 +1,6 @@
 /**
  * The relay that `relay.ts` measures. The first message names its streets, and it answers each with its resource use.
  */
-import "../../agent/base/compat.ts";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { startRelay } from "../../agent/adapters/transport/relay/relayServer.ts";

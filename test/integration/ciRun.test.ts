@@ -18,9 +18,8 @@ const testFile = (name: string, statement = "") => `
   test("${name}", () => { ${statement} });
   test.run();`;
 
-/** The replacements for npm and node install nothing. The scripts other than `test` only print or exit. */
+/** The replacement for npm installs nothing. The scripts other than `test` only print or exit. */
 const FILES = {
-  "bin/node": `#!/bin/sh\necho v24.0.0`,
   "bin/npm": `#!/bin/sh
     case "$*" in
       test*) shift 3; exec "${process.execPath}" --import tsx test/run.ts "$@" ;;

@@ -45,10 +45,7 @@ planted("no two plants share a file", () => {
 planted.run();
 
 const ALLOWED: readonly (readonly [string, string])[] = [
-  [
-    "agent/main.ts",
-    'import "./base/compat.ts";\nimport "../drivers/line.ts";\nimport "./adapters/store/x.ts";',
-  ],
+  ["agent/main.ts", 'import "../drivers/line.ts";\nimport "./adapters/store/x.ts";'],
   ["agent/core/codec.ts", 'import * as dagCbor from "@ipld/dag-cbor";\nimport "./verdict.ts";'],
   ["agent/core/membership/address.ts", 'import { bech32m } from "@scure/base";'],
   ["agent/core/wire/envelope.ts", 'import "../consensus/message.ts";\nimport "../ledger/block.ts";'],

@@ -11,7 +11,7 @@ export type Plant = {
 
 /** Imports that a layer's row forbids. Each entry has the rules, the file and what it imports. */
 const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
-  [["base-imports"], "agent/base/compat.ts", "../core/units.ts"],
+  [["base-imports"], "agent/base/planted.ts", "../core/units.ts"],
   [["codes-imports"], "agent/codes/plantedCore.ts", "../core/units.ts"],
   [["core-imports"], "agent/core/metering/plantedNode.ts", "node:fs"],
   [["core-imports"], "agent/core/metering/plantedPort.ts", "../../ports/clock.ts"],
@@ -62,7 +62,6 @@ const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
   [["main-imported"], "test/support/plantedMain.ts", "../../agent/main.ts"],
   [["rewind-imports"], "agent/rewind/planted.ts", "../cli/program.ts"],
   [["main-imported"], "test/support/plantedComposition.ts", "../../agent/composition/disk.ts"],
-  [["cli-imports"], "agent/cli/plantedCompat.ts", "../base/compat.ts"],
 ];
 
 /** Libraries that are imported outside their allowed place. */
@@ -220,10 +219,9 @@ export const PLANTS: readonly Plant[] = [
     source: 'export * from "../ports/clock.ts";',
   },
   {
-    rules: ["main-imports", "compat-first"],
+    rules: ["main-imports"],
     path: "agent/main.ts",
-    source:
-      'import { tokens } from "../test/support/sources/tokens.ts";\nimport "./base/compat.ts";\nexport { tokens };',
+    source: 'import { tokens } from "../test/support/sources/tokens.ts";\nexport { tokens };',
   },
   {
     rules: ["computed-import"],

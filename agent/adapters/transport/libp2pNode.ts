@@ -3,7 +3,6 @@
  * configured. Automatic connections are made outside it, in `meeting/`, and then handed to it.
  */
 
-import "../../base/compat.ts";
 import { type GossipSub, gossipsub } from "@chainsafe/libp2p-gossipsub";
 import type { MetricsRegister } from "@chainsafe/libp2p-gossipsub/metrics";
 import { type Identify, identify } from "@libp2p/identify";

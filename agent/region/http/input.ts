@@ -24,7 +24,7 @@ export async function bodyBytes(
   if (Number(context.req.header("content-length")) > maxBytes) throw tooLarge();
   const reader = context.req.raw.body?.getReader();
   const chunks: Uint8Array[] = [];
-  for (let length = 0; reader !== undefined; ) {
+  for (let length = 0; reader !== undefined;) {
     const { done, value } = await reader.read().catch(() => {
       throw badRequest("the body ended early");
     });
@@ -65,7 +65,7 @@ export async function jsonBody<Body>(
  * @throws RegionError `REGION_BAD_REQUEST`
  */
 export function queryOf<Query>(context: Context, schema: z.ZodType<Query>): Query {
-  const entries = Object.entries(context.req.queries()).map(([name, values]) => {
+  const entries = Object.entries(context.req.queries()).map(([name, values = []]) => {
     if (values.length > 1) throw badRequest(`${name} is given more than once`);
     return [name, storable(values[0])];
   });

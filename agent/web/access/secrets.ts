@@ -56,8 +56,8 @@ export class Secrets {
    * @throws PageError `PAGE_BAD_REQUEST` if the secret is not bound to this request, and the codes of {@link open}
    */
   async field(context: Context, name: string): Promise<string> {
-    const body = await context.req.json();
-    const text = passphraseFor(requestSubject(context.req.path, name, body), this.open(body[name]));
+    const body = await context.req.json<Record<string, string>>();
+    const text = passphraseFor(requestSubject(context.req.path, name, body), this.open(body[name] ?? ""));
     if (text === null) throw new PageError("PAGE_BAD_REQUEST");
     return text;
   }

@@ -48,7 +48,7 @@ export function settingsRoutes(parts: PageParts): Hono {
     "/save",
     withValidBody(saveRequest, async (context, sealed) => {
       if (!(await mayConnect(context, parts, sealed))) return refuse(context, 401, "PAGE_NOT_SIGNED_IN");
-      const { revision } = await context.req.json();
+      const { revision } = await context.req.json<{ revision: string }>();
       return save(context, parts, { revision, form: await decrypted(context, parts, sealed) });
     }),
   );

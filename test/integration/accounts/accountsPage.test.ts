@@ -1,6 +1,5 @@
 /** Tests the routes of the accounts screens over HTTP, on a site with a real ledger. */
 
-import "../../../agent/base/compat.ts";
 import { randomBytes } from "node:crypto";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";

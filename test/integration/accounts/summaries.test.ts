@@ -1,6 +1,5 @@
 /** Tests that a site's summaries are written once, shared between processes, and merged without changing a figure. */
 
-import "../../../agent/base/compat.ts";
 import { readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";

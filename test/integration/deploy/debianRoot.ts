@@ -20,7 +20,10 @@ export function emulatorOf(architecture: Architecture): readonly string[] | null
   const own = process.arch === "x64" ? "amd64" : process.arch;
   if (architecture === own) return [];
   const emulator = "/usr/bin/qemu-aarch64-static";
-  const isComplete = existsSync(emulator) && existsSync(join(ARM64_LIBRARIES, "lib/libstdc++.so.6"));
+  const isComplete =
+    existsSync(emulator) &&
+    existsSync(join(ARM64_LIBRARIES, "lib/libstdc++.so.6")) &&
+    existsSync(join(ARM64_LIBRARIES, "lib/libatomic.so.1"));
   return architecture === "arm64" && isComplete ? [emulator, "-L", ARM64_LIBRARIES] : null;
 }
 

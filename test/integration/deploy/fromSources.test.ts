@@ -13,6 +13,7 @@ import {
 import { join, resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { NODE_VERSION } from "../../../deploy/deb/architectures.ts";
 import { sourceEpoch } from "../../../deploy/deb/sourceEpoch.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
@@ -26,7 +27,6 @@ const SYSTEM = {
   awk: withMemory(927_000),
   dpkg: 'if [ "$1" = --print-architecture ]; then echo arm64; else /usr/bin/dpkg "$@"; fi',
   "apt-get": 'case "$*" in *update) ;; *) echo "apt-get $*"; exit 100 ;; esac',
-  "apt-cache": "echo 'Version: 20.19.2+dfsg-1'",
 };
 const TOOLS = [
   "sh",
@@ -86,8 +86,6 @@ for (const [obstacle, changed, status, message] of [
   ],
   ["lists that stay locked", { "apt-get": "exit 75" }, 75, "still using apt"],
   ["no internet connection", { "apt-get": "exit 100" }, 69, "Check the internet connection"],
-  ["an old Node.js", { node: "echo 18.19.0" }, 69, "this computer has Node.js 18.19.0"],
-  ["Debian 12", { "apt-cache": "echo 'Version: 18.20.4+dfsg-1~deb12u1'" }, 69, "offers Node.js 18.20.4"],
 ] as const)
   for (const lineEnd of ["\n", "\r\n"])
     test(`install.sh with ${JSON.stringify(lineEnd)} names the obstacle: ${obstacle}`, () =>
@@ -117,8 +115,7 @@ for (const [args, status, message] of [
 test("install.sh locks apt's lists, and sets up the key and the update address", () =>
   withTemporaryDirectory(async (directory) => {
     const programs = {
-      ...Object.fromEntries(["npm", "tar", "chown", "runuser"].map((name) => [name, "true"])),
-      node: "echo 20.19.2",
+      ...Object.fromEntries(["node", "npm", "tar", "chown", "runuser"].map((name) => [name, "true"])),
       // apt fails unless the script holds the lock for it.
       "apt-get": `case "$*" in *update) ! LOCK_WAIT_SECONDS=0 perl ${AWAIT_LOCK} --file lock /bin/true ;; esac`,
       systemctl: 'echo "systemctl $*"',
@@ -134,6 +131,23 @@ test("install.sh locks apt's lists, and sets up the key and the update address",
     assert.is(readFileSync(join(directory, "update.conf"), "utf8"), `EDSO_UPDATE_URL=${URL}\n`);
   }));
 
+test("install.sh does not run a Node.js that differs from the pinned one", () =>
+  withTemporaryDirectory(async (directory) => {
+    const programs = {
+      ...Object.fromEntries(["chown", "apt-get", "apt-mark"].map((name) => [name, "true"])),
+      ...Object.fromEntries(
+        ["grep", "basenc", "base64", "sha512sum"].map((name) => [name, `exec /usr/bin/${name} "$@"`]),
+      ),
+      runuser: 'shift 3; exec "$@"',
+      node: "echo arm64",
+      npm: '[ "$1" = pack ] && echo changed >../node.tgz && echo node.tgz',
+      tar: `[ "$2" != --directory ] || [ "$1" = --create ] || /usr/bin/cp --recursive ${ROOT}/deploy "$3"`,
+    };
+    const run = install(directory, programs);
+    assert.is(run.status, 70, run.stderr);
+    assert.match(run.stderr, `Node.js ${NODE_VERSION} does not match its pinned hash.`);
+  }));
+
 test("install.sh stops before the build if apt cannot install the build tools", () =>
   withTemporaryDirectory(async (directory) => {
     const run = install(directory, {});
@@ -142,11 +156,11 @@ test("install.sh stops before the build if apt cannot install the build tools", 
   }));
 
 for (const program of ["build.js", "dist/edso.js"])
-  test(`${program} tells a user of Node.js 18 which version it needs`, () => {
-    const asOld = "data:text/javascript,delete process.getBuiltinModule";
+  test(`${program} tells a user of Node.js 24 which version it needs`, () => {
+    const asOld = `data:text/javascript,Object.defineProperty(process.versions, "node", { value: "24.24.0" })`;
     const run = spawnSync(process.execPath, ["--import", asOld, program], { cwd: ROOT, encoding: "utf8" });
     assert.is(run.status, 69);
-    assert.match(run.stderr, /^edso needs Node\.js 20\.19/);
+    assert.match(run.stderr, /^edso needs Node\.js 26 or later, but this is Node\.js 24/);
   });
 
 test("sources without commits take their time from package.json", () =>

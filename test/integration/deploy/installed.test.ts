@@ -34,7 +34,10 @@ test.after(() => rm(work, { recursive: true, force: true }));
 for (const architecture of ["amd64", "arm64"] as const) {
   if (process.getuid?.() !== 0) leaveOut(`installing on ${architecture}`, "dpkg needs root");
   else if (emulatorOf(architecture) === null)
-    leaveOut(`installing on ${architecture}`, "install qemu-user-static and libstdc++6-arm64-cross");
+    leaveOut(
+      `installing on ${architecture}`,
+      "install qemu-user-static, libstdc++6-arm64-cross and libatomic1-arm64-cross",
+    );
   else
     test(`on ${architecture} it takes over a stored gateway, keeps it through an upgrade, and leaves nothing after a purge`, () =>
       installUpgradePurge(architecture));

@@ -26,7 +26,7 @@ const DEPENDENCIES = `Package: systemd
 Status: install ok installed
 Version: 1
 Architecture: all
-Provides: libc6 (= 9), libgcc-s1, libstdc++6 (= 9), init-system-helpers (= 9)
+Provides: libc6 (= 9), libatomic1, libgcc-s1, libstdc++6 (= 9), init-system-helpers (= 9)
 `;
 
 const work = await mkdtemp(join(tmpdir(), "edso-region-deb-"));

@@ -52,6 +52,7 @@ export const SYSTEM: DebianPart = {
     ...["iputils-ping", "less", "nano", "procps", "usbutils"],
     // Dependencies of edso's package.
     "libstdc++6",
+    "libatomic1",
   ],
   options: WITHOUT_MANUALS,
 };

@@ -39,7 +39,7 @@ export async function bundleMutants(
     platform: "node",
     // Only this format lets a test file use `await` at its top level.
     format: "esm",
-    target: "node20",
+    target: "node26",
     plugins: [requiring(packages), mutating(mutations)],
     logLevel: "silent",
   });

@@ -20,7 +20,7 @@ import { runRig } from "../rig.ts";
 const PART: DebianPart = {
   ...KERNEL,
   name: "kernel-16k",
-  packages: ["linux-image-arm64-16k", "busybox-static", "e2fsck-static", "libstdc++6"],
+  packages: ["linux-image-arm64-16k", "busybox-static", "e2fsck-static", "libstdc++6", "libatomic1"],
 };
 const INIT = `#!/usr/bin/busybox sh
 /usr/bin/busybox --install -s /usr/bin

@@ -6,7 +6,7 @@ export const WIFI_SYSTEM: DebianPart = {
   ...SYSTEM,
   name: "wifi-system",
   packages: [
-    ...["systemd-sysv", "udev", "kmod", "dbus", "libstdc++6"],
+    ...["systemd-sysv", "udev", "kmod", "dbus", "libstdc++6", "libatomic1"],
     ...["network-manager", "wpasupplicant", "dnsmasq-base", "wireless-regdb"],
     ...["hostapd", "iw", "iproute2", "curl", "busybox"],
   ],

@@ -1,5 +1,4 @@
 /** A malicious gateway on the roster. It has its real key, and runs gossipsub without edso's limits. */
-import "../../../agent/base/compat.ts";
 import { type GossipSub, type GossipsubOpts, gossipsub, StrictNoSign } from "@chainsafe/libp2p-gossipsub";
 import { type Identify, identify } from "@libp2p/identify";
 import type { Libp2p } from "@libp2p/interface";

@@ -76,7 +76,7 @@ async function bundle(files: readonly string[], outdir: string): Promise<void> {
     splitting: true,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: "node26",
     sourcemap: "linked",
     sourcesContent: false,
     define: {

@@ -155,7 +155,6 @@ function fileViolations(file: string, source: string, all: readonly Token[]): re
     ...(file.startsWith("agent/core/") ? impureNames(file, all) : []),
     ...(WITHOUT_SYSTEM_TIME.test(file) ? systemTimeReads(file, all) : []),
     ...(file.startsWith("agent/ports/") ? runningPort(file, source) : []),
-    ...(file === MAIN ? compatFirst(imports) : []),
   ];
 }
 
@@ -208,12 +207,6 @@ function runningPort(file: string, source: string): readonly Violation[] {
   const { code } = transformSync(source, { loader: "ts", legalComments: "none", tsconfigRaw });
   const left = code.replace(/^export \{\};?$/m, "").trim();
   return left === "" ? [] : [at("ports-runtime", file, 0, `has runtime code: ${left.slice(0, 60)}`)];
-}
-
-function compatFirst(imports: readonly Import[]): readonly Violation[] {
-  const first = imports.find(({ isTypeOnly }) => !isTypeOnly);
-  if (first === undefined || first.specifier === "./base/compat.ts") return [];
-  return [at("compat-first", MAIN, first.line, "main.ts imports compat.ts before anything else")];
 }
 
 function computed(file: string, { line }: Import): Violation {

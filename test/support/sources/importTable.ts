@@ -38,7 +38,6 @@ export const RULES = [
   "system-time",
   "ports-runtime",
   "main-imported",
-  "compat-first",
   "computed-import",
   "no-cycles",
   "file-length",
@@ -65,7 +64,7 @@ export type Row = {
 /** A package and the one place that may import it. */
 export type Home = { readonly library: RegExp; readonly home: RegExp };
 
-const BASE = /^agent\/base\/(?!compat\.ts$)/;
+const BASE = /^agent\/base\//;
 const TIMERS = /^agent\/base\/(backOff|ticks|timers)\.ts$/;
 const CONTRACTS = /^agent\/(ports|api)\//;
 /** The operations, and the layers that they build on. */

@@ -60,10 +60,7 @@ export function relayLayer(node: Libp2p, links: PeerLinks): RelayLayer {
   };
 }
 
-/**
- * Dials with a time limit. It does not use `AbortSignal.any`, because Node 20 garbage-collects a timeout
- * signal that nothing else references, and the timeout then never fires.
- */
+/** Dials with a time limit, on a timer that does not keep the process alive. */
 async function dialInTime(node: Libp2p, address: Multiaddr, stopped: AbortSignal): Promise<void> {
   const attempt = new AbortController();
   const end = () => attempt.abort();

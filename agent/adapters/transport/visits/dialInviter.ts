@@ -1,5 +1,4 @@
 /** Connects an invited gateway to its inviter, with a temporary node that does not listen. */
-import "../../../base/compat.ts";
 import { circuitRelayTransport } from "@libp2p/circuit-relay-v2";
 import { identify } from "@libp2p/identify";
 import type { Connection, Libp2p } from "@libp2p/interface";

@@ -31,7 +31,7 @@ const sources = all.filter(([path]) => path.startsWith("agent/ui/"));
 const tables = sources.filter(([path]) => TABLE.test(path));
 
 test("every table has the same keys in both languages, and no sentence in common", async () => {
-  // The runner does not bundle these imports, and Node 20 cannot load TypeScript itself.
+  // The runner does not bundle these imports, and Node cannot load JSX itself.
   const typescript = register({ namespace: "texts" });
   const faults: string[] = [];
   for (const [path] of tables.filter(([path]) => /\/texts(\/en\w*)?\.ts$/.test(path))) {
@@ -109,7 +109,7 @@ test("a rare change has a description in each language", () => {
 });
 
 test("the reasons that edso gives to payments are translated, and those of users are not", async () => {
-  // Node 20 has no navigator.
+  // Node's own navigator has the machine's language.
   Object.defineProperty(globalThis, "navigator", { value: { language: "en-GB" }, configurable: true });
   const { germanReason } = await import("../../../../agent/ui/paymentReason.ts");
   assert.equal([OFF_LEDGER_TEXT, datedReason("2027-01-31", true), "Key, returned"].map(germanReason), [
