@@ -2,6 +2,7 @@
 
 // biome-ignore format: a row a code
 export const RECOVERY = {
+  ADMIN_KEY_REPLACED: { what: "the street's admin key was replaced with its spare key in the last week", next: "ask the GridAdmin whether this was intended; if it was not, pay no bill with a new IBAN" },
   BACKUP_CODE_MISSING: { what: "this gateway has no backup code, so it makes no copies", next: "sign in to the web UI with the password, or run `edso owner backup-code`" },
   BACKUP_MISSING: { what: "this gateway knows of no backup", next: "make one under Backup in the web UI, or with `edso backup`" },
   BACKUP_OUTDATED: { what: "the newest backup is out of date", next: "make a new one under Backup in the web UI, or with `edso backup`" },
@@ -14,6 +15,7 @@ export const RECOVERY = {
   RECOVERY_WAITING: { what: "a recovery of the street is waiting for this household's confirmation", next: "open Health in the web UI, and select Recover the street" },
   RESTORE_NO_SPACE: { what: "the disk is too small to restore this backup", next: "use a larger SD card; a restore needs three times the size of the file" },
   SPARE_KEY_MISSING: { what: "the street has no spare admin key, so a lost admin key cannot be replaced", next: "ask the GridAdmin to create one under Backup in the web UI" },
-  SPARE_KEY_OTHER: { what: "this key is not the street's spare admin key", next: "select the spare key that was named last" },
-  SPARE_KEY_WAITING: { what: "another change of the admin key or the spare key is waiting for a block", next: "try again after the next block" },
+  SPARE_KEY_OTHER: { exit: 65, what: "this key is not the street's spare admin key", next: "use the spare key that was named last; each works only once" },
+  SPARE_KEY_WAITING: { exit: 75, what: "another change of the admin key or the spare key is waiting for a block", next: "try again after the next block" },
+  SPARE_KEY_WORDS: { exit: 65, what: "these are not the words of a spare key", next: "compare them with your paper, and enter all 24 in their order" },
 };

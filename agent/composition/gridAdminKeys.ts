@@ -3,15 +3,20 @@
  * only stored encrypted.
  */
 import { createKeys, generateKeys, loadKeys } from "../adapters/signer/keyFiles.ts";
-import { openAdminKey, sealAdminKey } from "../app/admin/sealedAdminKey.ts";
+import { type AdminSecrets, openAdminKey, sealAdminKey } from "../app/admin/sealedAdminKey.ts";
 import { SCRYPT_COST } from "../app/backup/scryptCost.ts";
 import type { GeneratedAdminKeys } from "../app/founding/foundingOptions.ts";
 import type { Identity } from "../ports/signer.ts";
 import { identityOf } from "./identity.ts";
 
-/** Generates new keys, which can sign and can be encrypted with a passphrase. */
-export function generateAdmin(): GeneratedAdminKeys {
-  const keys = generateKeys();
+/**
+ * Generates new keys, which can sign and can be encrypted with a passphrase.
+ *
+ * @param spare the spare key from which they take over. If the treasurer's gateway is lost as well, nobody encrypts the
+ *   accounts' copy for the new key, so it keeps the spare key's secret in the place of its unused transport key.
+ */
+export function generateAdmin(spare?: AdminSecrets): GeneratedAdminKeys {
+  const keys = { ...generateKeys(), ...(spare && { transport: spare.ledger }) };
   return { identity: identityOf(keys), seal: (passphrase) => sealAdminKey(keys, passphrase, SCRYPT_COST) };
 }
 

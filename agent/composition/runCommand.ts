@@ -81,6 +81,8 @@ const dependencies: BaseDependencies = {
   readerTools: async () => (await import("./records.ts")).READER_TOOLS,
   sealAdminKeys: async (...given) => (await gridAdminKeys()).sealAdminKeys(...given),
   unsealAdminKeys: async (...given) => (await gridAdminKeys()).unsealAdminKeys(...given),
+  generateAdmin: async (spare) => (await gridAdminKeys()).generateAdmin(spare),
+  identityOf: async (secrets) => (await identity()).identityOf(secrets),
   openAdminKey: async (...given) => (await gridAdminKeys()).openAdmin(...given),
 };
 

@@ -78,6 +78,8 @@ export type StreetTerms = {
   readonly records?: RecordTerms | undefined;
   /** The public key of a separate Regulator. Only it can sign prices, so it excludes `firstPolicy`. */
   readonly regulatorKey?: Uint8Array | undefined;
+  /** The public key of the words that the GridAdmin has kept. The first block names it as the spare key. */
+  readonly spareKey?: Uint8Array | undefined;
   /** Allows the street to be created without any confirmed neighbour. The other homes are invited later. */
   readonly mayBeAlone?: boolean;
   /** Makes this gateway the treasurer's, with the new key's confirmation. */

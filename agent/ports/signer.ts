@@ -24,7 +24,12 @@ export type PublicIdentity = Pick<Signer, "publicKey"> & {
 };
 
 /** A gateway's public identity, with the ability to sign and to read the directory. */
-export type Identity = PublicIdentity & Pick<Signer, "sign"> & DirectoryReader;
+export type Identity = PublicIdentity &
+  Pick<Signer, "sign"> &
+  DirectoryReader & {
+    /** For an admin key that has replaced a spare key, this reads what was encrypted for that one. Otherwise it opens nothing. */
+    readonly formerKey?: DirectoryReader;
+  };
 
 /** Verifies signatures. It gives the same verdicts as the core's verifier, but is faster. */
 export interface Verifier {

@@ -4,6 +4,7 @@ import type { AgentView } from "../api/agentView.ts";
 import { isHomeFault } from "../core/homeFaults.ts";
 import type { Closers } from "./base/closers.ts";
 import type { CoreServices } from "./coreServices.ts";
+import { AdminKeyWatch } from "./health/adminKeyWatch.ts";
 import { BlockWatch } from "./health/blockWatch.ts";
 import { HealthMonitor } from "./health/healthMonitor.ts";
 import { InstallationWatch } from "./health/installationWatch.ts";
@@ -18,7 +19,7 @@ import { shownMeters } from "./views/meterViews.ts";
 type Observed = CoreServices &
   Omit<
     AgentViewModules,
-    "counterChecks" | "installation" | "health" | "update" | "startedAtMs" | "blockWatch"
+    "counterChecks" | "installation" | "health" | "update" | "startedAtMs" | "blockWatch" | "adminKey"
   >;
 
 /** Starts the check of the meters' counters and the health check, and returns the local API and the test for ended faults. */
@@ -39,14 +40,11 @@ export async function startStatus(
   });
   closers.push(async () => installation.stop());
   installation.start();
-  const facts = {
-    ...services,
-    update,
-    counterChecks,
-    installation,
-    blockWatch,
-    startedAtMs: services.clock.monotonicMs(),
-  };
+  const adminKey = new AdminKeyWatch(services);
+  closers.push(() => adminKey.stop());
+  adminKey.start();
+  const watches = { update, counterChecks, installation, blockWatch, adminKey };
+  const facts = { ...services, ...watches, startedAtMs: services.clock.monotonicMs() };
   const health = new HealthMonitor({
     ...services,
     find: () => findFaults(facts),

@@ -2,6 +2,7 @@
 
 import * as z from "zod";
 import { KEY_NAME } from "../config/stored/ownerFiles.ts";
+import { fromHex } from "../core/bytes.ts";
 import { isMicrogridId } from "../core/membership/address.ts";
 import { isMajority } from "../core/membership/constitution.ts";
 import { isDisplayName, isStreetName } from "../core/membership/displayName.ts";
@@ -11,7 +12,7 @@ import { RECORD_DAYS } from "../core/membership/recordTerms.ts";
 import { SEALED_CHARACTERS } from "../core/membership/requestSubject.ts";
 import { SHARING_CHOICES } from "../core/membership/sharing.ts";
 import { MAX_WEEKLY_PRICES, PRICE_NAMES, SUPPLIER_PAYERS } from "../core/membership/tariff.ts";
-import { PUBLIC_KEY_HEX } from "../core/signature.ts";
+import { isPublicKey, PUBLIC_KEY_HEX } from "../core/signature.ts";
 
 /** Upper bound for an encrypted passphrase, which always has the same length. */
 const MAX_PASSPHRASE = 2_048;
@@ -31,6 +32,7 @@ const MAX_CONTACT = 120;
 const passphrase = z.base64().max(MAX_PASSPHRASE);
 /** A short code, encrypted in the same way. */
 const code = passphrase.length(SEALED_CHARACTERS);
+export const publicKey = z.string().refine((key) => PUBLIC_KEY_HEX.test(key) && isPublicKey(fromHex(key)));
 const memberName = z.string().regex(MEMBER_NAME);
 const displayName = z.string().refine(isDisplayName);
 
@@ -146,6 +148,8 @@ export const namedTermsRequest = streetTerms
 export const confirmRequest = z.strictObject({ name: memberName, code });
 export const createStreetRequest = z.strictObject({
   passphrase,
+  /** The public key of the words that the GridAdmin has kept. */
+  spareKey: publicKey.optional(),
   mayBeAlone: z.boolean().optional(),
   /** Whether the gateway uses automatic connections. Without it, the setting stays as it is. */
   isAutomatic: z.boolean().optional(),

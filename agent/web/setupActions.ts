@@ -229,7 +229,9 @@ export class SetupActions {
    *
    * @param passphrase for the new key
    */
-  begin(passphrase: string, { mayBeAlone = false, isAutomatic, shown }: CreateStreetRequest): Promise<void> {
+  begin(passphrase: string, asked: CreateStreetRequest): Promise<void> {
+    const { mayBeAlone = false, isAutomatic, shown } = asked;
+    const spareKey = asked.spareKey === undefined ? undefined : fromHex(asked.spareKey);
     return this.#turns.take(async () => {
       const { founding } = this.#modules;
       const terms = await this.#terms();
@@ -249,7 +251,7 @@ export class SetupActions {
         }));
       const keep = (sealed: Uint8Array) => this.#memory.keepSealedKey(sealed);
       await founding.createStreet(
-        { ...street, ...chosenRecordTerms(terms), mayBeAlone, firstPolicy, isTreasurer: true },
+        { ...street, ...chosenRecordTerms(terms), mayBeAlone, firstPolicy, spareKey, isTreasurer: true },
         passphrase,
         keep,
       );

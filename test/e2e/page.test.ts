@@ -16,6 +16,7 @@ import { modbusServer, withServer } from "../support/base/loopbackServer.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { saveAdminKey } from "../support/browser/saveAdminKey.ts";
+import { keepSpareWords } from "../support/browser/spareKey.ts";
 import { type HouseholdLine, readMeters, startHouseholdLine } from "../support/devices/householdLine.ts";
 import { solarEdge } from "../support/devices/sunspecDevice.ts";
 import { EMPTY_NETWORK } from "../support/fakes/fakeBench.ts";
@@ -144,6 +145,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.fill("Passphrase", PASSPHRASE);
   await founder.fill("Confirm passphrase", PASSPHRASE);
   await founder.press("Create the street");
+  await keepSpareWords(founder);
   await founder.sees("in their setup wizard, then try again: haus-7.");
   assert.match(founder.faults.pop() ?? "", "status of 409");
   await neighbour.sees("Up to 3 neighbours keep copies");

@@ -19,6 +19,7 @@ import { eventually } from "../support/base/until.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { controlFlaws } from "../support/browser/pageFlaws.ts";
 import { saveAdminKey } from "../support/browser/saveAdminKey.ts";
+import { keepSpareWords } from "../support/browser/spareKey.ts";
 import { fakeBench } from "../support/fakes/fakeBench.ts";
 import { fakeHome } from "../support/fakes/fakeFounding.ts";
 import { householdIn, OWN_CODE, type PageWorld, withPage } from "../support/web/pageWorld.ts";
@@ -90,6 +91,7 @@ test("on each screen every control is large enough, has a name, and fits the nar
     await tab.fill("Confirm passphrase", PASSPHRASE);
     await shows("This passphrase is strong enough.");
     await tab.press("Create the street");
+    await keepSpareWords(tab);
     await shows("Save the admin key now");
     assert.is(loadReach(join(directory, "edso.yaml"), {}).autoConnect, false);
     await withTemporaryDirectory((phone) => saveAdminKey(tab, phone));
@@ -119,6 +121,7 @@ test("a home allows a port, founds a street alone and invites another, and the c
     await tab.sees("The street will have no prices");
     for (const label of ["Passphrase", "Confirm passphrase"]) await tab.fill(label, PASSPHRASE);
     await tab.press("Create the street");
+    await keepSpareWords(tab);
     await saveAdminKey(tab, directory);
     await tab.sees("Mühlweg");
     assert.is(loadReach(join(directory, "edso.yaml"), {}).autoConnect, false);
@@ -245,6 +248,7 @@ test("with settings that it cannot write, the wizard says who can, and leaves th
 
     await tab.press("Continue and invite later");
     await create();
+    await keepSpareWords(tab);
     await tab.sees("Ask your installer to set automatic connections");
 
     await tab.press("Back");

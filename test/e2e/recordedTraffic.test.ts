@@ -2,6 +2,7 @@
  * Records every packet while two real gateways are founded, used, billed, backed up and restored in Chromium, and
  * searches the recording for what a listener on the homes' network must not learn.
  */
+
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, rm } from "node:fs/promises";
@@ -23,6 +24,7 @@ import { OWN_IBAN } from "../support/browser/month/bankFile.ts";
 import { MONTH, PASSPHRASE, PASSWORD, setPassword } from "../support/browser/month/gateways.ts";
 import { DESK } from "../support/browser/pageFlaws.ts";
 import { saveAdminKey } from "../support/browser/saveAdminKey.ts";
+import { keepSpareWords } from "../support/browser/spareKey.ts";
 import { openPrivateNetwork } from "../support/devices/announcedMeters.ts";
 import { SteppedMeters, waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { kindsIn, PYTHON, recordTraffic } from "../support/network/recordTraffic.ts";
@@ -207,6 +209,7 @@ async function found(world: World): Promise<Tab> {
     "Continue",
   );
   await tab.does(["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE], "Create the street");
+  await keepSpareWords(tab);
   const keyFile = await readFile(await saveAdminKey(tab, root));
   planted.key.push(keyFile, keyFile.subarray(-64));
   await noteSessions(world, tab);

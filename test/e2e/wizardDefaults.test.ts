@@ -1,4 +1,5 @@
 /** An installer scans the label, passes the browser's warning and accepts what the wizard suggests. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "uvu";
@@ -9,6 +10,7 @@ import { eventually } from "../support/base/until.ts";
 import type { Tab } from "../support/browser/chromium.ts";
 import { withOwnDownloads } from "../support/browser/ownDownloads.ts";
 import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { keepSpareWords } from "../support/browser/spareKey.ts";
 import { fakeBench } from "../support/fakes/fakeBench.ts";
 import { OWN_CODE, withPage } from "../support/web/pageWorld.ts";
 
@@ -33,7 +35,9 @@ test("the wizard asks for a meter's role before its wiring, and deletes the key 
       await tab.does(["Name of the street", "Oak Road"], "Continue");
       await tab.sees(en.automatic.strangers);
       await tab.does("and invite later", "Set prices later");
-      await tab.does([en.key.first, PASSPHRASE], [en.key.second, PASSPHRASE], en.key.begin, en.key.save);
+      await tab.does([en.key.first, PASSPHRASE], [en.key.second, PASSPHRASE], en.key.begin);
+      await keepSpareWords(tab);
+      await tab.press(en.key.save);
       const file = join(downloads, "oak-road-key.edso");
       await eventually("the browser has saved the key", async () => existsSync(file));
       assert.ok(loadReach(join(directory, "edso.yaml"), {}).autoConnect);

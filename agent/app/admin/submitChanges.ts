@@ -82,15 +82,20 @@ export async function submitChanges(
     if (index > 0) await pause();
     files.push((await signTransaction(admin, context, sequence + index, content)).bytes);
   }
-  return send(agent, files, replaces).catch((error: unknown) => {
+  return submitSigned(agent, files, replaces).catch((error: unknown) => {
     throw overtaken && NUMBER_TAKEN.includes(refusalCodeOf(error) ?? "") ? overtaken(error) : error;
   });
 }
 
-async function send(
+/**
+ * Resolves once the agent has stored all of the signed transactions.
+ *
+ * @throws ApiError `API_REFUSED` if one of them would have no effect, in which case none is stored
+ */
+export async function submitSigned(
   agent: SubmittingAgent,
   files: readonly Uint8Array[],
-  replaces: readonly string[],
+  replaces: readonly string[] = [],
 ): Promise<readonly TransactionView[]> {
   if (files.length <= 1 && replaces.length === 0) return Promise.all(files.map((file) => agent.submit(file)));
 

@@ -8,7 +8,6 @@ import type { LocalApi } from "../../api/endpoints.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
 import { toHex } from "../../core/bytes.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import {
@@ -17,9 +16,9 @@ import {
   successionSignBytes,
 } from "../../core/membership/successionStatement.ts";
 import type { Identity } from "../../ports/signer.ts";
-import { RecoveryError } from "../backup/recoveryError.ts";
+import { AppError } from "../failures/appError.ts";
 import { waitingTransactions } from "../prices/tariffStreet.ts";
-import { freeSequenceOf, type SubmittingAgent, submitChanges } from "./submitChanges.ts";
+import { freeSequenceOf, type SubmittingAgent, signTransaction, submitSigned } from "./submitChanges.ts";
 
 /** `naming` and `taking-over` wait for a block. `unsupported` means that the street has protocol version 1. */
 export type SpareKeyState = "none" | "naming" | "named" | "taking-over" | "unsupported";
@@ -29,7 +28,10 @@ export type SuccessionStreet = {
   readonly context: LedgerContext;
 };
 
-type Step = readonly [SuccessionPurpose, successor: Uint8Array];
+type Step = SuccessionPurpose & { readonly signer: Identity; readonly successor: Uint8Array };
+type Roles = Readonly<
+  Record<"gridAdmin" | "regulator", Pick<StreetInfoView["gridAdmin"], "key" | "successor">>
+>;
 
 export function spareKeyState(info: StreetInfoView): SpareKeyState {
   if (info.rules.inForce.edition < SINCE.successors) return "unsupported";
@@ -62,10 +64,9 @@ export async function signSuccession(
 }
 
 /**
- * Names a successor for each role that the GridAdmin's key has. A former spare key first takes over as the
- * Regulator, which it could not do before it was the GridAdmin's key.
+ * Names a successor for each role that the GridAdmin's key has.
  *
- * @throws RecoveryError `SPARE_KEY_WAITING`; the errors of {@link submitChanges}
+ * @throws AppError `SPARE_KEY_WAITING`; the errors of {@link submitSigned}
  */
 export async function nameSpareKey(
   street: SuccessionStreet,
@@ -73,41 +74,65 @@ export async function nameSpareKey(
   spare: Uint8Array,
 ): Promise<void> {
   const info = await settledInfo(street);
-  const steps: Step[] = [[{ authority: "grid-admin", step: "name" }, spare]];
-  if (isRegulatorPending(info)) steps.push([{ authority: "regulator", step: "take-over" }, admin.publicKey]);
-  if (isRegulatorPending(info) || info.regulator.key === info.gridAdmin.key)
-    steps.push([{ authority: "regulator", step: "name" }, spare]);
-  await submitSteps(street, info, admin, steps);
+  await submitSteps(street, info, stepsOf(info, [admin], spare));
 }
 
 /**
- * Makes the spare key the GridAdmin's key.
- *
- * @throws RecoveryError `SPARE_KEY_OTHER`, `SPARE_KEY_WAITING`; the errors of {@link submitChanges}
+ * Returns the steps by which each of `keys` in turn takes over, unless it has already, and names the next one. The last
+ * names `spare`. The Regulator's role goes along if the first key has it or is named for it.
  */
-export async function takeOverWithSpareKey(street: SuccessionStreet, spare: Identity): Promise<void> {
-  const info = await settledInfo(street);
-  if (info.gridAdmin.successor !== toHex(spare.publicKey)) throw new RecoveryError("SPARE_KEY_OTHER");
-  await submitSteps(street, info, spare, [[{ authority: "grid-admin", step: "take-over" }, spare.publicKey]]);
+export function stepsOf(
+  { gridAdmin, regulator }: Roles,
+  keys: readonly [Identity, ...Identity[]],
+  spare: Uint8Array,
+): readonly Step[] {
+  const hasBothRoles = [regulator.key, regulator.successor].includes(toHex(keys[0].publicKey));
+  const holders = [
+    ["grid-admin", gridAdmin.key] as const,
+    ...(hasBothRoles ? [["regulator", regulator.key] as const] : []),
+  ];
+
+  return keys.flatMap((signer, at) =>
+    holders.flatMap(([authority, holder]): readonly Step[] => {
+      const naming = {
+        authority,
+        step: "name",
+        signer,
+        successor: keys[at + 1]?.publicKey ?? spare,
+      } as const;
+      const takeover = { authority, step: "take-over", signer, successor: signer.publicKey } as const;
+      return holder === toHex(signer.publicKey) ? [naming] : [takeover, naming];
+    }),
+  );
 }
 
-async function settledInfo({ agent }: SuccessionStreet): Promise<StreetInfoView> {
-  const info = await agent.charter();
-  if (["naming", "taking-over"].includes(spareKeyState(info))) throw new RecoveryError("SPARE_KEY_WAITING");
-  return info;
+/** Signs each step as a transaction, with consecutive numbers from `first`. */
+export async function signSteps(
+  context: LedgerContext,
+  first: number,
+  steps: readonly Step[],
+): Promise<readonly Uint8Array[]> {
+  const files: Uint8Array[] = [];
+  for (const { signer, successor, ...purpose } of steps) {
+    const sequence = first + files.length;
+    const step = await signSuccession(signer, { context, sequence }, purpose, successor);
+    files.push((await signTransaction(signer, context, sequence, { kind: "succession", ...step })).bytes);
+  }
+  return files;
 }
 
-async function submitSteps(
-  street: SuccessionStreet,
+/** @throws the errors of {@link submitSigned} */
+export async function submitSteps(
+  { agent, context }: SuccessionStreet,
   info: StreetInfoView,
-  admin: Identity,
   steps: readonly Step[],
 ): Promise<void> {
-  const sequence: number = freeSequenceOf(info);
-  const contents: TransactionContent[] = [];
-  for (const [purpose, successor] of steps) {
-    const signing = { ...street, sequence: sequence + contents.length };
-    contents.push({ kind: "succession", ...(await signSuccession(admin, signing, purpose, successor)) });
-  }
-  await submitChanges({ ...street, admin, sequence }, contents);
+  await submitSigned(agent, await signSteps(context, freeSequenceOf(info), steps));
+}
+
+/** @throws AppError `SPARE_KEY_WAITING` while a step waits for its block */
+export async function settledInfo({ agent }: SuccessionStreet): Promise<StreetInfoView> {
+  const info = await agent.charter();
+  if (["naming", "taking-over"].includes(spareKeyState(info))) throw new AppError("SPARE_KEY_WAITING");
+  return info;
 }

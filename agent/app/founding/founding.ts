@@ -17,6 +17,7 @@ import type { Identity } from "../../ports/signer.ts";
 import { makeGatewayOwn } from "../access/makeGatewayOwn.ts";
 import { freeSequenceOf, submitChanges } from "../admin/submitChanges.ts";
 import { deliver, deliverTo, outstandingHomes, renewedOrSame } from "./deliver.ts";
+import { nameFirstSpareKey } from "./firstSpareKey.ts";
 import { forgetFounding, forgetOwnFounder, type Home, keepHome, readHomes } from "./foundingFiles.ts";
 import type { FoundingOptions } from "./foundingOptions.ts";
 import { gridAdminLine, refuseOtherKey } from "./gridAdminSuccession.ts";
@@ -105,7 +106,8 @@ async function confirm(
 }
 
 /**
- * Creates the street. The GridAdmin key is encrypted and stored before the genesis is written to any disk.
+ * Creates the street. The encrypted GridAdmin key and the naming of its spare key are stored before the genesis is
+ * written to any disk.
  */
 async function begin(
   options: FoundingOptions,
@@ -126,6 +128,7 @@ async function begin(
   const order = { terms, members, admin: admin.identity, seed, nowMs: clock.nowMs(), verify };
   const genesis = await signStreetGenesis({ ...order, directoryKey: gateway.drawBytes(DIRECTORY_KEY_BYTES) });
   await keep(sealedAdminKey);
+  if (terms.spareKey) await nameFirstSpareKey(gateway, genesis, admin.identity, terms.spareKey);
   if (!(await createDurably(genesisPath(dataDirectory), genesis))) throw inStreet();
   // The street exists now, and the GridAdmin can also confirm its treasurer later.
   if (terms.isTreasurer)

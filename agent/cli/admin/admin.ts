@@ -15,6 +15,7 @@ import { protocolVersionCommand } from "./protocolVersion.ts";
 import { recordTermsCommand } from "./recordTerms.ts";
 import { recoverCommand } from "./recover.ts";
 import { admitCommand, reinstateCommand, rekeyCommand, revokeCommand } from "./roster.ts";
+import { spareKeyCommands } from "./spareKey.ts";
 import { successionCommands } from "./succession.ts";
 import { upgradeCommand } from "./upgrade.ts";
 
@@ -31,7 +32,7 @@ export function adminCommand(dependencies: CliDependencies): Command {
       recordTermsCommand,
       recoverCommand,
     ],
-    Keys: [stopCommand, successionCommands, sealCommand, unsealCommand],
+    Keys: [spareKeyCommands, stopCommand, successionCommands, sealCommand, unsealCommand],
   };
   for (const [task, builders] of Object.entries(byTask))
     for (const command of builders.flatMap((build) => build(dependencies)))

@@ -4,7 +4,7 @@
  */
 
 import { existsSync } from "node:fs";
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { unsettledWarnings } from "../../app/recovery/advice.ts";
 import { planNextEpoch, signNextEpoch, successionOf } from "../../app/recovery/signRecovery.ts";
@@ -32,6 +32,7 @@ import { learnSealed } from "../../core/membership/sealedDirectory.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { wrongKindAdvice } from "../../input/fileKind.ts";
+import type { Identity } from "../../ports/signer.ts";
 import { exportedChain } from "../ledger/exportedChain.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { readEnrolmentFile } from "../shared/options/signedInputFiles.ts";
@@ -40,6 +41,7 @@ import { writeNewFile } from "../shared/terminal/files.ts";
 import type { Display } from "../shared/terminal/progress.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { type AdminKeyFlags, loadAdminKey, withGivenAdminKey } from "./adminKey.ts";
+import { askWords } from "./spareKey.ts";
 
 type RecoverFlags = AdminKeyFlags & {
   readonly genesis: string;
@@ -47,6 +49,7 @@ type RecoverFlags = AdminKeyFlags & {
   readonly out: string;
   readonly lost?: readonly string[];
   readonly successor?: string;
+  readonly words?: boolean;
   readonly force?: boolean;
   readonly json?: boolean;
 };
@@ -80,6 +83,13 @@ export function recoverCommand(dependencies: CliDependencies): Command {
     .option(
       "--successor <enrolment>",
       "witness or new gateway that takes over the vote and metering points of the lost gateway",
+    )
+    .addOption(
+      new Option("--words", "sign with the spare key's words, which it asks for").conflicts([
+        "adminKey",
+        "adminKeys",
+        "passphraseFile",
+      ]),
     )
     .option("--force", "sign even if blocks may be lost; the genesis records this")
     .option("--json", "print the result as JSON")
@@ -145,7 +155,7 @@ async function recover(
   if (existsSync(flags.out)) throw new AppError("CLI_FILE_EXISTS", { path: flags.out });
   const { terminal } = dependencies;
   const file = await readGenesisLayers(flags.genesis, dependencies.verify);
-  const { identity: admin, place } = await loadAdminKey(flags, null, dependencies);
+  const { identity: admin, place } = await signerOf(flags, dependencies);
   const reports = await Promise.all(paths.map(readReportFile));
   for (const { enclosure } of [...reports, file.genesis]) learnSealed(file.genesis.body, enclosure, admin);
   const chain = await verifyBlocks(chainContext(file, dependencies.verify), flags.blocks, reports, terminal);
@@ -174,6 +184,14 @@ async function recover(
   const result = { plan, context, file: flags.out, nameOf: namesOf(chain, recovery) };
   for (const text of unsettledWarnings(chain, recovery.lost)) terminal.error(`edso: warning: ${text}\n`);
   terminal.out(flags.json === true ? recoveryJson(result) : wrapped(recoveryText(result), terminal.columns));
+}
+
+async function signerOf(
+  flags: RecoverFlags,
+  dependencies: CliDependencies,
+): Promise<{ readonly identity: Identity; readonly place?: string }> {
+  if (flags.words !== true) return loadAdminKey(flags, null, dependencies);
+  return { identity: await dependencies.identityOf(await askWords(dependencies.terminal)) };
 }
 
 /** Verifies every exported block. Only the hashes of the heights that a report refers to are kept. */

@@ -3,8 +3,10 @@
  * the local API.
  */
 
+import type { AdminSecrets } from "../../app/admin/sealedAdminKey.ts";
 import type { ScryptCost } from "../../app/backup/scryptCost.ts";
 import type { GatewayAccess, MeterAccess, MeterCatalog } from "../../app/dependencies.ts";
+import type { GeneratedAdminKeys } from "../../app/founding/foundingOptions.ts";
 import type { AskRegion } from "../../app/region/planLink.ts";
 import type { AgentSettings } from "../../app/settings/agentSettings.ts";
 import type { Config } from "../../config/settings/schema.ts";
@@ -226,6 +228,9 @@ export interface BaseDependencies extends GatewayAccess {
    * @throws AppError `ADMIN_KEY_…`
    */
   openAdminKey(sealed: Uint8Array, passphrase: string): Promise<Identity>;
+  /** Generates the admin key that takes over from a spare key. */
+  generateAdmin(spare: AdminSecrets): Promise<GeneratedAdminKeys>;
+  identityOf(secrets: AdminSecrets): Promise<Identity>;
   /** Encrypts the keys in `directory` with a passphrase, and returns them as one file. */
   sealAdminKeys(directory: string, passphrase: string): Promise<Uint8Array>;
 }

@@ -22,6 +22,7 @@ import {
   recordsInGenesis,
   withRecordTerms,
 } from "../admin/recordTerms.ts";
+import { showNewWords } from "../admin/spareKey.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
 import { publicKeyOption } from "../shared/options/authority.ts";
 import {
@@ -54,6 +55,7 @@ type Flags = StreetFlags &
     readonly street: string;
     readonly mode?: GridMode;
     readonly alone?: boolean;
+    readonly spareKey?: boolean;
     readonly records?: boolean;
     readonly regulator?: string;
     readonly adminKey: string;
@@ -65,6 +67,8 @@ const FILE_MODE = 0o600;
 /** One day. */
 const MAX_INTERVAL_SECONDS = 86_400;
 const ADMIN_KEY = "the GridAdmin's key";
+const NO_SPARE_KEY =
+  "note: the street has no spare key; run `edso admin spare-key --admin-key FILE` once it runs\n";
 
 export function createStreetCommand(dependencies: BaseDependencies): Command {
   const command = withStreetCommandOptions(
@@ -83,6 +87,9 @@ export function createStreetCommand(dependencies: BaseDependencies): Command {
     .option(...OPEN_FOR_OPTION)
     .option("--alone", "start without neighbours; add them later with `edso street invite`")
     .option(...PASSPHRASE_OPTION)
+    .addOption(
+      new Option("--spare-key", "show the spare key's words even without a terminal").conflicts("json"),
+    )
     .option("--regulator <hex>", "public key of a separate Regulator, who then sets the prices")
     .option(...RECORDS_OPTION);
   return withSharingOptions(withPriceOptions(withRecordTerms(command), "street")).action((flags: Flags) =>
@@ -101,12 +108,17 @@ async function createStreet(flags: Flags, dependencies: BaseDependencies): Promi
   const prices = await shownPrices(flags, { ...street, intervalMs: intervalSeconds * 1_000 }, dependencies);
   const terms = { ...street, ...chosen, intervalSeconds, mayBeAlone: flags.alone === true };
   const passphrase = await newPassphrase(flags, terminal, microgridId, ADMIN_KEY);
+  const spareKey = showsWords(flags, dependencies) ? await showNewWords(terminal) : undefined;
   const keep = async (sealed: Uint8Array): Promise<void> => {
     await writeNewFile(path, sealed, FILE_MODE);
     await syncDirectory(dirname(path));
   };
   const { begun, neighbours } = await withFounding(flags, dependencies, async (founding) => ({
-    begun: await founding.createStreet({ ...terms, firstPolicy: prices?.policyFor }, passphrase, keep),
+    begun: await founding.createStreet(
+      { ...terms, spareKey, firstPolicy: prices?.policyFor },
+      passphrase,
+      keep,
+    ),
     neighbours: await founding.neighbours(),
   }));
   const waiting = neighbours.filter(({ isConfirmed, hasGenesis }) => isConfirmed && hasGenesis === false);
@@ -119,6 +131,12 @@ async function createStreet(flags: Flags, dependencies: BaseDependencies): Promi
     () => createdText(begun, path, waiting),
   );
   if (prices === null && flags.json !== true) terminal.error(wrapped(`${NO_PRICES}\n`, terminal.columns));
+  if (spareKey === undefined && flags.json !== true) terminal.error(wrapped(NO_SPARE_KEY, terminal.columns));
+}
+
+/** A script's output may end in a log or be discarded. Words would then leak, or make a spare key that nobody has. */
+function showsWords({ spareKey, json }: Flags, { terminal }: BaseDependencies): boolean {
+  return spareKey === true || (terminal.isAttended === true && json !== true);
 }
 
 /** Checks the options about records and the Regulator, and explains them before the passphrase is asked. */

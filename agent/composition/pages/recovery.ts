@@ -30,7 +30,8 @@ export function recoveryModules({ dataDirectory, configFile }: PagePlace): Recov
     },
     openStore: async (directory) => (await disk()).storeIn(directory),
     packing: async () => (await import("../../adapters/records/packing.ts")).PACKING,
-    generateAdmin: async () => (await gridAdminKeys()).generateAdmin(),
+    generateAdmin: async (spare) => (await gridAdminKeys()).generateAdmin(spare),
+    identityOf: async (secrets) => (await import("../identity.ts")).identityOf(secrets),
     openKeyFile: async (sealed, passphrase) => (await gridAdminKeys()).openAdmin(sealed, passphrase),
   };
 }

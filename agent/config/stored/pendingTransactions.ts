@@ -1,4 +1,4 @@
-/** The files of waiting transactions that a rewind or an earlier release has written. */
+/** The files of waiting transactions that a street's founding, a rewind or an earlier release has written. */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { decode } from "../../core/codec.ts";

@@ -1,5 +1,6 @@
 /** Predicts which block will take each of the GridAdmin's waiting transactions, and whether it will have an effect. */
 
+import { equalBytes } from "../../core/bytes.ts";
 import { beginBlock, type LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import {
@@ -18,7 +19,7 @@ import {
   NO_LOAD,
 } from "../../core/ledger/transactions/batchLimit.ts";
 import { isByCashier } from "../../core/ledger/transactions/site/applyAccountSteps.ts";
-import { maxWaitingOf } from "../../core/ledger/transactions/validateTransaction.ts";
+import { adminKeyFor, maxWaitingOf } from "../../core/ledger/transactions/validateTransaction.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
 import type { Refusal } from "../../core/verdict.ts";
 import { withNeededVersion } from "./comingVersion.ts";
@@ -39,6 +40,8 @@ export type Forecast = {
 type PredictedBlock = {
   context: LedgerContext;
   state: LedgerState;
+  /** The state before the block, which has the keys that may sign its transactions. */
+  readonly parent: LedgerState;
   blocks: number;
   most: number;
   load: BlockLoad;
@@ -69,9 +72,9 @@ export function forecast(
     // A version applies from the block after the one that schedules it.
     const upgraded = withNeededVersion(block.context, block.state, signed, block.state.rules?.coming ?? null);
     if (upgraded !== null) block = blockAfter({ ...block, state: upgraded });
-    if (!hasRoom(block, content, size)) block = blockAfter(block);
-
     const mayWait = index >= pooled;
+    if (!hasRoom(block, content, size) || (mayWait && needsNewKey(block, content))) block = blockAfter(block);
+
     let refusal = refusalIn(block, signed);
     for (
       let waited = 0;
@@ -96,6 +99,7 @@ function blockAfter(parent: Pick<PredictedBlock, "context" | "state" | "blocks">
   const { context, state } = beginBlock(parent.context, parent.state);
   return {
     context,
+    parent: parent.state,
     state: { ...state, nextInterval: laterInterval(state.nextInterval, 1) },
     blocks: parent.blocks + 1,
     load: NO_LOAD,
@@ -106,6 +110,12 @@ function blockAfter(parent: Pick<PredictedBlock, "context" | "state" | "blocks">
 function hasRoom({ load, most }: PredictedBlock, content: TransactionContent, size: number): boolean {
   const limit = isByCashier(content) ? MAX_WAITING_PER_SIGNER : most;
   return load.count < limit && fitsOneBlock(loadWith(load, content.kind, size));
+}
+
+function needsNewKey({ context, parent, state }: PredictedBlock, content: TransactionContent): boolean {
+  if (parent.successions === state.successions) return false;
+  const [before, after] = [parent, state].map((one) => adminKeyFor(context.genesis, one, content));
+  return after !== undefined && (before === undefined || !equalBytes(before, after));
 }
 
 function refusalIn({ context, state }: PredictedBlock, { transaction }: SignedTransaction): Refusal | null {

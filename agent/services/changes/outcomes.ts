@@ -22,6 +22,7 @@ import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import { damagedBy } from "../ledger/ledgerOpening.ts";
 import { overtakenAmong } from "../pools/overtakenPolicies.ts";
 import { refusedAs, stateOf } from "./changeRules.ts";
+import { withComingKeys } from "./comingKeys.ts";
 
 /** The ledger at one height. */
 export type LedgerHead = { readonly next: LedgerContext; readonly state: LedgerState };
@@ -47,15 +48,13 @@ export async function withOutcomes(
     const settled = found.get(placeOf(signed));
     return outcome === null && !(settled && isSameTransaction(settled.signed, signed));
   };
-  const isOvertaken = overtakenAmong(
-    changes.filter(isInNoBlock).map(({ signed }) => signed),
-    head.state,
-  );
+  const waiting = changes.filter(isInNoBlock).map(({ signed }) => signed);
+  const isOvertaken = overtakenAmong(waiting, head.state);
   return changes.map((change) => {
     if (isDecided(change)) return decided(change, found.get(placeOf(change.signed)), head);
     if (change.outcome !== null)
       return isDiscarded(change, head) ? refusedAs(change, "CHANGE_EPOCH_ENDED") : change;
-    const code = whyInvalid(change, head) ?? (isOvertaken(change.signed) ? "POLICY_VERSION" : null);
+    const code = whyInvalid(change, head, waiting) ?? (isOvertaken(change.signed) ? "POLICY_VERSION" : null);
     return code === null ? change : refusedAs(change, code);
   });
 }
@@ -117,15 +116,20 @@ function isDiscarded(change: Change, { next }: LedgerHead): boolean {
 function whyInvalid(
   { signed, origin, epoch, afterHeight }: Change,
   { next, state }: LedgerHead,
+  waiting: readonly Change["signed"][],
 ): string | null {
-  const { signer } = signed.transaction;
+  const { signer, sequence } = signed.transaction;
   // The gateway signs its own transactions again for a new epoch.
   if (origin !== "own" && next.roster.epoch > epoch) return "CHANGE_EPOCH_ENDED";
   // A ledger that is being fetched again does not know the newest keys.
   if (state.height < afterHeight || next.roster.epoch < epoch) return null;
   if (signer === DELEGATE) return isByDelegate(next, state, signed) ? null : "DELEGATE_NOT_NAMED";
+  if (signer !== GRID_ADMIN) return state.roster.removed.includes(signer) ? "CHANGE_KEY_REPLACED" : null;
+
+  // The steps that replace a lost admin key are signed at once, most of them with keys that are not yet in force.
   const isValid =
-    signer === GRID_ADMIN ? hasCurrentKey(signed, { next, state }) : !state.roster.removed.includes(signer);
+    hasCurrentKey(signed, { next, state }) ||
+    hasCurrentKey(signed, { next, state: withComingKeys(next, state, waiting, sequence) });
   return isValid ? null : "CHANGE_KEY_REPLACED";
 }
 

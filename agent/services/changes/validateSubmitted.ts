@@ -24,6 +24,7 @@ import { height } from "../../core/units.ts";
 import { accept, ignore, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import type { Releases } from "../ledger/releases.ts";
 import { overtakenAmong } from "../pools/overtakenPolicies.ts";
+import { withComingKeys } from "./comingKeys.ts";
 import { withNeededVersion } from "./comingVersion.ts";
 import type { Forecast } from "./forecast.ts";
 import type { LedgerHead } from "./outcomes.ts";
@@ -100,14 +101,16 @@ export function withoutEffect(
   return null;
 }
 
-/** Returns the head's state, with the upgrade that a transaction of the GridAdmin needs if that is about to apply. */
+/** Returns the head's state, with the keys and the upgrade that apply before a transaction of the GridAdmin. */
 function expectedState(
-  { ledger: { next, state }, releases }: SubmissionModules,
+  { ledger, releases }: SubmissionModules,
   signed: SignedTransaction,
   waiting: ReadonlyMap<string, SignedTransaction>,
 ): LedgerState {
   const { signer, sequence } = signed.transaction;
-  if (signer !== GRID_ADMIN) return state;
+  if (signer !== GRID_ADMIN) return ledger.state;
+  const { next } = ledger;
+  const state = withComingKeys(next, ledger.state, waiting.values(), sequence);
 
   // A later upgrade replaces an earlier one.
   const upgrades = [...waiting.values()]

@@ -1,6 +1,6 @@
 /**
- * Sends a message when a fault has lasted, when it ends, when credit runs low, when a vote is due and when a
- * change was refused.
+ * Sends a message when a fault has lasted, when it ends, when credit runs low, when a vote is due, when a
+ * change was refused and when the admin key was replaced.
  *
  * @source docs/guides/maintenance.md, "Get a message when something fails"
  */
@@ -45,7 +45,7 @@ const MAX_RETRY_MS = 900_000;
 /** Every metering point of the largest site can have two faults at once. */
 const MAX_FOLLOWED = 600;
 /** These are sent at once, and their end is not sent. */
-const REMINDERS: readonly string[] = ["VOTE_DUE", "CREDIT_LOW", "CHANGE_REFUSED"];
+const REMINDERS: readonly string[] = ["VOTE_DUE", "CREDIT_LOW", "CHANGE_REFUSED", "ADMIN_KEY_REPLACED"];
 
 /** Compares the current faults with those that were sent, and sends the difference as one message. */
 export class Notifier {

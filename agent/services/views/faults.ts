@@ -16,6 +16,7 @@ import { shownName } from "../../core/membership/displayName.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
 import { absenceFaults } from "../health/absenceFaults.ts";
+import type { AdminKeyWatch } from "../health/adminKeyWatch.ts";
 import type { BlockWatch } from "../health/blockWatch.ts";
 import { copyFaults } from "../health/copyFaults.ts";
 import { counterFaults, droppedGapFaults, misplacedFault, unchangedNote } from "../health/counterFaults.ts";
@@ -51,6 +52,7 @@ export type FaultFacts = NoticeFacts &
     readonly keeper: Pick<LedgerKeeper, "room" | "lacking">;
     readonly counterChecks: Pick<CounterChecks, "mismatches" | "misplaced">;
     readonly blockWatch: Pick<BlockWatch, "compared">;
+    readonly adminKey: Pick<AdminKeyWatch, "faults">;
     readonly installation: Pick<InstallationWatch, "faults">;
     readonly meterRecords: Pick<MeterRecords, "unchanged" | "dropped">;
     readonly displayNames: Pick<DisplayNameSharing, "all"> & { street(): string | null };
@@ -119,6 +121,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...(clock.trust() === "peers" ? [fault("CLOCK_FROM_PEERS", "info")] : []),
     ...ledgerFaults(street, times.nowMs),
     ...outboxFaults(facts.outbox.pending(), readingEveryMs(facts)),
+    ...facts.adminKey.faults(),
     ...accountsFaults(facts),
     ...copyFaults(facts.copies.own()),
     ...softwareFaults(facts),

@@ -38,6 +38,7 @@ export function useSigning<Change extends object, Review extends { readonly hash
         action={action}
         hash={hash}
         signer={value.signer}
+        acceptsWords={route === "admin/recovery"}
         onSign={sign}
         onBack={() => setOpen(null)}
       >

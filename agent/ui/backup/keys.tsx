@@ -1,28 +1,35 @@
-/** The state of the admin key and the spare key, and the takeover with the spare key. */
+/** Shows the state of the admin key and the spare key, and names a new spare key. */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { KeysView } from "../../web/recovery/recoveryViews.ts";
-import { forgetSecrets } from "../adminKey/heldKey.ts";
-import { typedKey } from "../adminKey/useAdminKey.tsx";
+import { drawSpareKey, KeepWords, type NewSpareKey, numberOf, spareTexts } from "../adminKey/spareWords.tsx";
+import { type KeyFields, useAdminKey } from "../adminKey/useAdminKey.tsx";
 import type { PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
 import { SummaryList } from "../prices/priceSummary.tsx";
-import { Field, FileField, useFields } from "../shared/fields.tsx";
 import { Form, FormEnd, Notice } from "../shared/form.tsx";
 import { inOwnWords, texts } from "./messages.ts";
-import { CreateSpareKey, numberOf } from "./spareKey.tsx";
+import { FinishReplacement, type Replacement, StartReplacement } from "./replaceKey.tsx";
+
+type Page = PageData<KeysView>;
 
 const t = texts.keys;
 
-export function Keys(page: PageData<KeysView>): VNode {
-  const { street, adminKey, spareKey, spare, isRegulatorPending } = page.value;
+export function Keys(page: Page): VNode {
+  const [drawn, setDrawn] = useState<NewSpareKey | null>(null);
+  const [replacement, setReplacement] = useState<Replacement | null>(null);
+  if (drawn !== null) return <NameSpareKey {...page} spare={drawn} onEnd={() => setDrawn(null)} />;
+  if (replacement !== null)
+    return <FinishReplacement {...page} replacement={replacement} onEnd={() => setReplacement(null)} />;
+
+  const { adminKey, spareKey, spare, isRegulatorPending } = page.value;
   const isNamed = spare === "named" && spareKey !== null;
+  const isSettled = spare === "none" || isNamed;
   const rows = [
-    [t.admin, [t.begins(numberOf(adminKey))]],
-    [t.spare, [t.states[spare], ...(isNamed ? [t.begins(numberOf(spareKey))] : [])]],
+    [t.admin, [spareTexts.number(numberOf(adminKey))]],
+    [t.spare, [t.states[spare], ...(isNamed ? [spareTexts.number(numberOf(spareKey))] : [])]],
   ] as const;
-  const name = async (body: object) => (await page.send("recovery/keys/name", body)).fault;
   return (
     <>
       <Title text={t.title} />
@@ -31,31 +38,36 @@ export function Keys(page: PageData<KeysView>): VNode {
         <SummaryList rows={rows} />
       </div>
       {isRegulatorPending && spare === "none" && <Notice title={t.pending} text={t.pendingText} />}
-      {(spare === "none" || isNamed) && <CreateSpareKey street={street} replaces={isNamed} onName={name} />}
-      {isNamed && <TakeOver {...page} />}
+      {isSettled && (
+        <Form onSubmit={async () => void setDrawn(await drawSpareKey())}>
+          {isNamed && <p class="quiet">{t.replaceText}</p>}
+          <FormEnd kind={isNamed ? "plain" : "main"} submitText={isNamed ? t.replace : t.create} />
+        </Form>
+      )}
+      {isSettled && <StartReplacement street={page.value.street} onCreated={setReplacement} />}
     </>
   );
 }
 
-function TakeOver({ send }: PageData<KeysView>): VNode {
-  const [file, setFile] = useState<File | null>(null);
-  const { values, bind } = useFields({ "spare-passphrase": "" });
-  const takeOver = async () => {
-    const key = await typedKey({ file, secret: values["spare-passphrase"] }, "key-file");
-    if ("text" in key) return key;
-    // The spare key replaces the one that this tab may hold.
-    forgetSecrets();
-    return inOwnWords((await send("recovery/keys/take-over", key)).fault);
+function NameSpareKey({ value, send, spare, onEnd }: Page & { spare: NewSpareKey; onEnd(): void }): VNode {
+  const adminKey = useAdminKey();
+  const name = async (key: KeyFields) => {
+    const { fault } = await send("recovery/keys/name", { spareKey: spare.publicKey, ...key });
+    if (fault === null) onEnd();
+    return inOwnWords(fault);
   };
   return (
-    <details>
-      <summary>{t.lost}</summary>
-      <Form onSubmit={takeOver}>
-        <p class="quiet">{t.lostText}</p>
-        <FileField id="spare-file" label={t.file} onChange={setFile} />
-        <Field {...bind("spare-passphrase")} type="password" label={t.passphrase} />
-        <FormEnd kind="plain" submitText={t.takeOver} />
-      </Form>
-    </details>
+    <KeepWords
+      street={value.street}
+      spare={spare}
+      submitText={t.name}
+      onKept={() => adminKey.sign(name)}
+      onCancel={onEnd}
+    >
+      <section>
+        <p>{t.sign}</p>
+      </section>
+      {adminKey.fields}
+    </KeepWords>
   );
 }

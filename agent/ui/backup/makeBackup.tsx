@@ -43,14 +43,3 @@ function Download({ code, isFull, ticket }: Offer): VNode {
     </>
   );
 }
-
-export function ShownCode({ title, code, text }: Readonly<Record<"title" | "code" | "text", string>>): VNode {
-  return (
-    <Notice title={title}>
-      <p>
-        <b class="invitation">{code}</b>
-      </p>
-      <p>{text}</p>
-    </Notice>
-  );
-}

@@ -82,7 +82,8 @@ export function TextArea(props: TextProps): VNode {
   return (
     <div class="field">
       <label for={props.id}>{props.label}</label>
-      <textarea {...attributes} rows={4} />
+      {/* A spelling check may send the text to the browser's maker, and it can be a secret. */}
+      <textarea {...attributes} rows={4} autocomplete="off" autocapitalize="off" spellcheck={false} />
       {description}
     </div>
   );

@@ -136,10 +136,6 @@ export const de: Texts = {
   settled: {
     title: "Einrichtung abgeschlossen",
     tasks: {
-      spareKey: {
-        name: "Ersatzschlüssel erstellen",
-        text: "Nur ein Ersatzschlüssel kann einen verlorenen Admin-Schlüssel ersetzen.",
-      },
       invite: {
         name: "Haushalt einladen",
         text: "Laden Sie jeden Haushalt ein und lassen Sie dieses Gateway eingeschaltet.",

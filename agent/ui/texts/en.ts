@@ -130,7 +130,6 @@ export const en = {
   settled: {
     title: "Setup is complete",
     tasks: {
-      spareKey: { name: "Create a spare key", text: "Only a spare key can replace a lost admin key." },
       invite: {
         name: "Invite a home",
         text: "Create an invitation for each home, and leave this gateway on.",

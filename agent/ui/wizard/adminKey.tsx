@@ -1,6 +1,6 @@
 /**
- * The screens for the admin key. The first shows what the key will sign and asks for its passphrase, and the
- * second downloads the key file.
+ * The screens for the admin key. The first shows what the key will sign and asks for its passphrase, the
+ * second shows the words of its spare key, and the last downloads the key file.
  */
 
 import type { VNode } from "preact";
@@ -10,11 +10,12 @@ import { shownName } from "../../core/membership/displayName.ts";
 import type { TermsRequest } from "../../web/requestSchemas.ts";
 import { secretsHolder } from "../adminKey/heldKey.ts";
 import { keyFileText } from "../adminKey/keyFile.ts";
+import { drawSpareKey, KeepWords, type NewSpareKey } from "../adminKey/spareWords.tsx";
 import { SEALED_KEY_URL, Secret } from "../gateway.ts";
 import { t } from "../messages.ts";
 import { PriceWarnings, SummaryList, type SummaryRow, termRows } from "../prices/priceSummary.tsx";
-import { useAction } from "../shared/action.ts";
-import { Checkbox, Field, FileField, useFields } from "../shared/fields.tsx";
+import { type Action, type Fault, type Task, useAction } from "../shared/action.ts";
+import { Checkbox, Field, type Fields, FileField, useFields } from "../shared/fields.tsx";
 import { Form, FormEnd, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { draft, updateDraft } from "./draft.ts";
 import { recordsSummary } from "./recordTerms.tsx";
@@ -23,30 +24,82 @@ import { BackButton, Heading } from "./stepParts.tsx";
 import { WhoReads } from "./whoReads.tsx";
 
 type Props = StepProps & { readonly place: Place<"waiting">; readonly terms: TermsRequest };
+/** What the summary showed when the user went on. */
+type Shown = { readonly terms: TermsRequest; readonly homes: readonly string[] };
+type FormProps = Props & {
+  readonly homes: readonly string[];
+  readonly action: Action;
+  readonly fields: Fields<"first" | "second">;
+  readonly onSubmit: Task;
+};
 
-export function CreateStreet({ state, place, terms }: Props): VNode {
+/** The public key of the words that the user has kept. It outlasts a step back, so that their paper stays valid. */
+let keptSpareKey: string | null = null;
+
+export function CreateStreet(props: Props): VNode {
+  const { state, terms } = props;
   const action = useAction();
-  const { values, bind } = useFields({ first: "", second: "" });
+  const fields = useFields({ first: "", second: "" });
+  const [drawn, setDrawn] = useState<{ readonly spare: NewSpareKey; readonly shown: Shown } | null>(null);
+  const { first, second } = fields.values;
+  const homes = state.neighbours.filter(({ isConfirmed }) => isConfirmed).map(({ name }) => name);
+
+  // The words come before the street, so that no reload or power cut can leave a spare key that nobody has.
+  const submit = async () => {
+    if (passphraseWeakness(first, terms.microgridId) !== null) return { text: t.key.missing };
+    if (first !== second) return { text: t.key.differ };
+    if (keptSpareKey !== null) return createStreet(first, { terms, homes });
+    setDrawn({ spare: await drawSpareKey(), shown: { terms, homes } });
+    return null;
+  };
+  if (drawn === null)
+    return <StreetForm {...props} homes={homes} action={action} fields={fields} onSubmit={submit} />;
+
+  const create = () => {
+    keptSpareKey = drawn.spare.publicKey;
+    setDrawn(null);
+    return createStreet(first, drawn.shown);
+  };
+  return (
+    <KeepWords
+      street={state.streetName ?? terms.microgridId}
+      spare={drawn.spare}
+      action={action}
+      submitText={t.key.begin}
+      onKept={create}
+      onCancel={() => setDrawn(null)}
+    />
+  );
+}
+
+function createStreet(passphrase: string, shown: Shown): Promise<Fault | null> {
+  const hold = secretsHolder();
+  // Homes that share a router were not asked about automatic connections, so their setting stays as it is.
+  const choice = draft.value.sharesRouter === false && { isAutomatic: draft.value.wantsAutomatic };
+  const body = {
+    passphrase: new Secret(passphrase),
+    spareKey: keptSpareKey,
+    mayBeAlone: true,
+    ...choice,
+    shown,
+  };
+  return perform("street/begin", body, () => {
+    keptSpareKey = null;
+    hold({ passphrase });
+  });
+}
+
+function StreetForm({ state, place, terms, homes, action, fields, onSubmit }: FormProps): VNode {
+  const { values, bind } = fields;
   const [isShown, setShown] = useState(false);
   const { first, second } = values;
   const weakness = passphraseWeakness(first, terms.microgridId);
-  const homes = state.neighbours.filter(({ isConfirmed }) => isConfirmed).map(({ name }) => name);
-  const create = async () => {
-    if (weakness !== null) return { text: t.key.missing };
-    if (first !== second) return { text: t.key.differ };
-    const passphrase = new Secret(first);
-    const hold = secretsHolder();
-    // Homes that share a router were not asked about automatic connections, so their setting stays as it is.
-    const choice = draft.value.sharesRouter === false && { isAutomatic: draft.value.wantsAutomatic };
-    const body = { passphrase, mayBeAlone: true, ...choice, shown: { terms, homes } };
-    return perform("street/begin", body, () => hold({ passphrase: first }));
-  };
   const back = () => updateDraft({ arePricesChosen: false, isEverybodyIn: !terms.records?.inquiry });
   const type = isShown ? "text" : "password";
   const secret = { type, autocomplete: "new-password", maxlength: 256 } as const;
   const mismatch = first.startsWith(second) ? null : t.key.differ;
   return (
-    <Form action={action} onSubmit={create}>
+    <Form action={action} onSubmit={onSubmit}>
       <Heading step={2} title={t.summary.title} lead={t.summary.lead} />
       <Summary state={state} place={place} terms={terms} homes={homes} />
       <WhoReads terms={terms} />

@@ -1,4 +1,4 @@
-/** The checklist that ends the wizard. The first open task shows its action, and the others link to their pages. */
+/** The checklist that ends the wizard. Each task links to its page, and the first open one is explained. */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -6,15 +6,12 @@ import type { RecoveryView } from "../../web/recovery/recoveryViews.ts";
 import { AccountsAdvice, ServicesAdvice } from "../backup/backupAdvice.tsx";
 import { ContinueAlone } from "../backup/continueAlone.tsx";
 import { askRecovery } from "../backup/requests.ts";
-import { CreateSpareKey } from "../backup/spareKey.tsx";
-import { act } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { faultOf } from "../refusals.ts";
 import { LinkButton } from "../shared/form.tsx";
 import { usePolling } from "../shared/polling.ts";
 
-type Props = Readonly<{ street: string; ownerCode: string | null; needsHomes: boolean }>;
-type Task = Readonly<{ name: string; text: string; href: string; isDone: boolean; form?: VNode | null }>;
+type Props = Readonly<{ ownerCode: string | null; needsHomes: boolean }>;
+type Task = Readonly<{ name: string; text: string; href: string; isDone: boolean }>;
 
 const POLL_MS = 3_000;
 
@@ -27,7 +24,7 @@ export function Checklist(props: Props): VNode | null {
   };
   usePolling(refresh, POLL_MS);
   if (view === undefined) return null;
-  const tasks = tasksOf(props, view, refresh);
+  const tasks = tasksOf(props, view);
   const next = tasks.find(({ isDone }) => !isDone);
   return (
     <>
@@ -43,24 +40,21 @@ export function Checklist(props: Props): VNode | null {
   );
 }
 
-function Item({ name, text, href, isDone, form, isNext }: Task & { readonly isNext: boolean }): VNode {
+function Item({ name, text, href, isDone, isNext }: Task & { readonly isNext: boolean }): VNode {
   return (
     <li class={isDone ? "done" : undefined} aria-current={isNext ? "step" : undefined}>
       {isNext && <p>{text}</p>}
-      {(isNext && form) || <LinkButton kind={isNext ? "main" : "link"} href={href} text={name} />}
+      <LinkButton kind={isNext ? "main" : "link"} href={href} text={name} />
       {isDone && <span class="unseen">{t.settled.done}</span>}
     </li>
   );
 }
 
-function tasksOf(props: Props, view: RecoveryView | null, refresh: () => Promise<void>): readonly Task[] {
-  const { street, ownerCode, needsHomes } = props;
-  const { spareKey, invite, sheet, dashboard } = t.settled.tasks;
-  const nameKey = async (body: object) => faultOf(await act("recovery/keys/name", body).finally(refresh));
-  const keyForm = <CreateSpareKey street={street} replaces={false} onName={nameKey} />;
+function tasksOf(props: Props, view: RecoveryView | null): readonly Task[] {
+  const { ownerCode, needsHomes } = props;
+  const { invite, sheet, dashboard } = t.settled.tasks;
   const isFounder = view?.isFounder === true;
   return [
-    isFounder && { ...spareKey, href: "#/backup/keys", isDone: view.hasSpareKey, form: keyForm },
     (isFounder || needsHomes) && { ...invite, href: "#/admin/invite", isDone: !needsHomes },
     { ...sheet, href: "#/gateway", isDone: ownerCode === null },
     { ...dashboard, href: ownerCode === null ? "#/now" : `#/start/${ownerCode}`, isDone: false },

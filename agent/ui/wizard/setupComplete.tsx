@@ -49,7 +49,7 @@ export function SetupComplete({ state, place }: Props): VNode {
         </Notice>
       )}
       {isRestored && <Notice title={texts.restore.done} text={texts.restore.doneText} />}
-      {!hasFailed && <Checklist street={place.microgridId} ownerCode={ownerCode} needsHomes={needsHomes} />}
+      {!hasFailed && <Checklist ownerCode={ownerCode} needsHomes={needsHomes} />}
       <p class="warning">{t.settled.code(place.code)}</p>
       <p class="quiet">{t.settled.codeText}</p>
       <FirstBackupCode hasPassword={ownerCode === null} />

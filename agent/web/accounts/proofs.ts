@@ -18,6 +18,11 @@ export type Proof =
   { readonly kind: "none" | "password" } | { readonly kind: "key"; readonly admin: Identity };
 
 type OpenKeyFile = (sealed: Uint8Array, passphrase: string) => Promise<Identity>;
+type GivenSecret = {
+  readonly secret: string;
+  readonly sealedKey: string | undefined;
+  readonly isWords?: boolean | undefined;
+};
 type Signer = "password" | "key-file";
 
 /** The error codes of a stored admin key that is damaged or has been replaced. */
@@ -51,19 +56,20 @@ export class Proofs {
   }
 
   /**
-   * Checks a secret that is bound to `subject`. It is the passphrase of `sealedKey`, or else the owner's password.
+   * Checks a secret that is bound to `subject`. It is a spare key's words, the passphrase of `sealedKey`, or else the
+   * owner's password.
    *
    * @throws as {@link proofOf} does
    */
-  proofFor(
-    subject: string,
-    { secret, sealedKey }: { readonly secret: string; readonly sealedKey: string | undefined },
-    client: Client,
-  ): Promise<Proof> {
-    const { installer } = this.#parts;
+  proofFor(subject: string, { secret, sealedKey, isWords }: GivenSecret, client: Client): Promise<Proof> {
+    const { installer, modules } = this.#parts;
     return installer.withSecret(secret, async (bound): Promise<Proof> => {
       const typed = passphraseFor(subject, bound);
       if (typed === null) throw new AccountsError("PAGE_REVIEW_OUTDATED");
+      if (isWords === true) {
+        const { secretsOfWords } = await import("../../app/admin/spareKey.ts");
+        return { kind: "key", admin: await modules.recovery.identityOf(secretsOfWords(typed)) };
+      }
       if (sealedKey !== undefined)
         return {
           kind: "key",

@@ -63,7 +63,11 @@ export const recoveryStep = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.enum(["withdraw", "complete"]) }),
 ]);
 
-export const signRecoveryRequest = signHomeRequest.extend({ change: recoveryStep });
+/** With `isWords`, `passphrase` holds the spare key's words. */
+export const signRecoveryRequest = signHomeRequest.extend({
+  change: recoveryStep,
+  isWords: z.boolean().optional(),
+});
 export type SignRecoveryRequest = z.infer<typeof signRecoveryRequest>;
 
 export const confirmRecoveryRequest = signInRequest.extend({ id: hash });

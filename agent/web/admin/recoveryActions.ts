@@ -42,14 +42,14 @@ export async function planRecoveryStep(modules: PageModules, step: RecoveryStep)
  */
 export async function signRecoveryStep(
   parts: PageParts,
-  { change, hash, sealedKey, passphrase: secret }: SignRecoveryRequest,
+  { change, hash, sealedKey, passphrase: secret, isWords }: SignRecoveryRequest,
   client: Client,
 ): Promise<void> {
   const { modules, installer } = parts;
 
   // The spare key cannot take over without a quorum, so it may sign too. The operation checks the key.
   const proofs = new Proofs(parts, modules.recovery.openKeyFile);
-  const admin = await proofs.adminOf(await proofs.proofFor(hash, { secret, sealedKey }, client));
+  const admin = await proofs.adminOf(await proofs.proofFor(hash, { secret, sealedKey, isWords }, client));
 
   // A second tab plans only after the first has finished, and so finds the recovery signed.
   await installer.inTurn(async () => {

@@ -1,6 +1,7 @@
 /** The dependencies of the routes for backups, restores and the spare admin key. */
 
 import type { LocalApi } from "../../api/endpoints.ts";
+import type { AdminSecrets } from "../../app/admin/sealedAdminKey.ts";
 import type { RestoreTools } from "../../app/backup/restoreGateway.ts";
 import type { ScryptCost } from "../../app/backup/scryptCost.ts";
 import type { GeneratedAdminKeys } from "../../app/founding/foundingOptions.ts";
@@ -14,7 +15,9 @@ export type RecoveryModules = Omit<RestoreTools, "readExport"> & {
   configFile(): string | null;
   agent(): LocalApi;
   packing(): Promise<RecordPacking>;
-  generateAdmin(): Promise<GeneratedAdminKeys>;
+  /** Generates the admin key that takes over from a spare key. */
+  generateAdmin(spare: AdminSecrets): Promise<GeneratedAdminKeys>;
+  identityOf(secrets: AdminSecrets): Promise<Identity>;
   /** Decrypts an admin key file, whichever street or role it belongs to. */
   openKeyFile(sealed: Uint8Array, passphrase: string): Promise<Identity>;
 };

@@ -1,9 +1,7 @@
 /** Schemas of the requests for backups, restores and the spare admin key. */
 
 import * as z from "zod";
-import { fromHex } from "../../core/bytes.ts";
-import { isPublicKey, PUBLIC_KEY_HEX } from "../../core/signature.ts";
-import { admitRequest, inviteRequest, scanRequest } from "../requestSchemas.ts";
+import { admitRequest, inviteRequest, publicKey, scanRequest } from "../requestSchemas.ts";
 
 const MAX_LINES = 64;
 /** @source ISO 13616 */
@@ -33,10 +31,14 @@ export const restoreRequest = z.strictObject({
 });
 export type RestoreRequest = z.infer<typeof restoreRequest>;
 
-export const keyFileRequest = admitRequest.pick({ sealedKey: true, passphrase: true });
-export const nameRequest = keyFileRequest.extend({
-  spareKey: z.string().refine((key) => PUBLIC_KEY_HEX.test(key) && isPublicKey(fromHex(key))),
+const keyFileRequest = admitRequest.pick({ sealedKey: true, passphrase: true });
+export const nameRequest = keyFileRequest.extend({ spareKey: publicKey });
+/** `spare` has the spare key's words, or the passphrase of `spareFile`. `passphrase` is that of the new admin key. */
+export const createKeyRequest = passphraseRequest.extend({
+  spare: passphrase,
+  spareFile: admitRequest.shape.sealedKey.optional(),
 });
+export const replaceKeyRequest = nameRequest.extend(createKeyRequest.shape);
 
 /** Without the `digest` of a review, nothing is changed. */
 export const accountsRequest = keyFileRequest.extend({

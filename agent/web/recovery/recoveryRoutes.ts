@@ -16,9 +16,10 @@ import {
   accountsRequest,
   backupRequest,
   codeRequest,
-  keyFileRequest,
+  createKeyRequest,
   nameRequest,
   passphraseRequest,
+  replaceKeyRequest,
   restoreRequest,
   shownRequest,
   uploadQuery,
@@ -86,15 +87,24 @@ function serveKeys(app: Hono, parts: PageParts): void {
   const keys = () => import("./spareKeys.ts");
   const passphrase = (context: Context) => parts.secrets.field(context, "passphrase");
   app.get("/keys", async (context) => context.json(await (await keys()).keysView(parts)));
-  serve(app, "/keys/create", passphraseRequest, async (_, context) =>
-    (await keys()).createSpareKey(parts, await passphrase(context)),
+  const spare = (context: Context) => parts.secrets.field(context, "spare");
+  serve(app, "/keys/create", createKeyRequest, async (asked, context) =>
+    (await keys()).createAdminKey(
+      parts,
+      { ...asked, spare: await spare(context) },
+      await passphrase(context),
+    ),
   );
   serve(app, "/keys/name", nameRequest, async (asked, context) => {
     await (await keys()).nameKey(parts, asked, await passphrase(context));
     await auditOf(context, parts)({ action: "spare-key-named" });
   });
-  serve(app, "/keys/take-over", keyFileRequest, async (asked, context) => {
-    await (await keys()).takeOverAsAdmin(parts, asked, await passphrase(context));
+  serve(app, "/keys/take-over", replaceKeyRequest, async (asked, context) => {
+    await (await keys()).replaceKey(
+      parts,
+      { ...asked, spare: await spare(context) },
+      await passphrase(context),
+    );
     await auditOf(context, parts)({ action: "spare-key-used" });
   });
 }

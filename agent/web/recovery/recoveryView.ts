@@ -25,7 +25,6 @@ export async function recoveryView({ modules, memory }: PageParts): Promise<Reco
     hasPassword: (await modules.household.files.choices()).password !== null,
     seemsAlone: status?.health?.faults.some((fault) => fault.code === "NEIGHBOURS_UNKNOWN") === true,
     isFounder: memory.keyFiles.includes("admin"),
-    hasSpareKey: status !== null && !facts.lacksSpareKey,
     treasury: await treasuryView(modules).catch(() => null),
   };
 }

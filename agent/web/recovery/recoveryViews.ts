@@ -14,8 +14,6 @@ export type RecoveryView = RecoveryFacts & {
   readonly seemsAlone: boolean;
   /** True if the street's admin key was created on this gateway. */
   readonly isFounder: boolean;
-  /** Both this and `lacksSpareKey` are false while the agent does not respond. */
-  readonly hasSpareKey: boolean;
   /** Null if the street has no treasurer, or if the agent does not respond. */
   readonly treasury: TreasuryView | null;
 };
@@ -77,7 +75,7 @@ export type KeysView = {
 };
 
 /** A new key that is not named yet. `file` is in base64. */
-export type NewSpareKey = { readonly file: string; readonly publicKey: string };
+export type NewAdminKey = { readonly file: string; readonly publicKey: string };
 
 /** What taking over the accounts would do. The numbers above `has` up to `last` are lost. */
 export type TakeOverReview = Pick<

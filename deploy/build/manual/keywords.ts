@@ -13,7 +13,7 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   "install.html#2-prepare-each-card": "clone flash",
   "install.html#if-something-goes-wrong": "unreachable page login screen",
   "install.html#restore-the-wi-fi-connection": "new router change password",
-  "keys.html#take-over-with-the-spare-key": "forgot forgotten passphrase lost stolen admin key",
+  "keys.html#replace-a-lost-admin-key": "forgot forgotten passphrase lost stolen admin key",
   "maintenance.html#get-a-message-when-something-fails": "alert alarm notification",
   "maintenance.html#update-the-gateways": "upgrade firmware new version",
   "month.html#3-issue-the-bills": "invoices wrong bank account number",

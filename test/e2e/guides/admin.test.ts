@@ -127,10 +127,25 @@ test("a street upgrades its protocol version and replaces both keys", () =>
           new RegExp(`"inForce":{"edition":${NEWEST_PROTOCOL_VERSION}`),
         ),
     });
-    await shell.follow("docs/guides/keys.md#replace-keys-with-commands", {
+    await shell.follow("docs/guides/keys.md#create-the-words", {
       adapt: onGateway,
       answers: () => CONFIRMED,
     });
+    const untilApplied = () => shell.stepUntil("edso changes --data gateway", /^(?!.*waiting)/s);
+    await untilApplied();
+
+    // The reader has the words on paper, and this test needs them too.
+    const shown = await shell.run("edso admin spare-key --admin-keys grid-admin --data gateway", "y\n");
+    await untilApplied();
+    await shell.follow("docs/guides/keys.md#use-the-words", {
+      adapt: onGateway,
+      answers: () => `${shown.match(/^ +\d+\. .*$/gm)!.join("\n")}\n${CONFIRMED}`,
+    });
+    await untilApplied();
+    await shell.run(
+      "edso admin issue --to oak-1 --amount 1 --admin-key gateway/new-admin.key --data gateway",
+      CONFIRMED,
+    );
   }));
 
 test.run();

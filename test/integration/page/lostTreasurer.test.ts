@@ -9,8 +9,10 @@ import { createKeys, loadKeys } from "../../../agent/adapters/signer/keyFiles.ts
 import { listAudit } from "../../../agent/app/access/audit.ts";
 import type { BillsPreview } from "../../../agent/app/accounts/accountingViews.ts";
 import { sealAdminKey } from "../../../agent/app/admin/sealedAdminKey.ts";
+import { toHex } from "../../../agent/core/bytes.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
+import { publicKeyOf } from "../../../agent/core/signature.ts";
 import { managerOf } from "../../support/accounts/accountsManager.ts";
 import { type BilledStreet, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
@@ -22,6 +24,7 @@ import { emptyStoreDisk } from "../../support/fakes/memoryStore.ts";
 import { enrolmentOf, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 import { FALSE_IBAN, withFalseTreasurer } from "../../support/web/falseTreasurer.ts";
 import { installerAt, keysWith, withGatewayPage } from "../../support/web/recoveryWorld.ts";
+import { spareKeyOf } from "../../support/web/spareWords.ts";
 
 const TREASURER = "dep2";
 const ADMIN_PASSPHRASE = "teapot violin harbour";
@@ -75,30 +78,24 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
     await billed.street.clock.advance(500);
     for (let block = 0; block < count; block += 1) await billed.nextBlock();
   };
+  billed.treasuries.deliversBills = true;
   await createKeys(join(old, "keys"), keysWith(secretKeyOf(TREASURER)));
   await writeFile(join(old, "enrolment.cbor"), encode(cborEnrolment(enrolmentOf(TREASURER))));
   await billed.serve(old, TREASURER);
   const sealedKey = Buffer.from(
     await sealAdminKey(keysWith(secretKeyOf("grid-admin")), ADMIN_PASSPHRASE, CHEAP_SCRYPT),
   ).toString("base64");
-  const handedOver = { backup: Buffer.alloc(0), code: "", spare: { file: "", publicKey: "" } };
+  const handedOver = { backup: Buffer.alloc(0), code: "" };
+  const spare = spareKeyOf("first");
   let february: Bills = [];
 
   await withGatewayPage(old, { nowMs }, async (page) => {
     const { get, post, backUp } = await installerAt(page.url);
     assert.is((await get()).lacksSpareKey, true);
     const { file, code, isFull } = await backUp();
-    Object.assign(handedOver, {
-      backup: file,
-      code,
-      spare: await post("keys/create", { passphrase: SPARE_PASSPHRASE }),
-    });
+    Object.assign(handedOver, { backup: file, code });
     const name = () =>
-      post(
-        "keys/name",
-        { passphrase: ADMIN_PASSPHRASE },
-        { spareKey: handedOver.spare.publicKey, sealedKey },
-      );
+      post("keys/name", { passphrase: ADMIN_PASSPHRASE }, { spareKey: spare.publicKey, sealedKey });
     assert.equal([isFull, await name(), (await name()).code], [false, null, "SPARE_KEY_WAITING"]);
     assert.equal([(await get("/keys")).spare, (await get()).lacksSpareKey], ["naming", false]);
     await blocks(2);
@@ -130,11 +127,21 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
     const commit = () => manager.job("commit", manager.signed(bills(MARCH, APRIL), refused.digest));
     assert.is(refused.code ?? (await commit()).code, "TREASURER_OUTDATED");
 
+    // The admin key was lost with the card, so the neighbours' copy is encrypted only for keys that are replaced now.
+    const secrets = { spare: spare.words, passphrase: ADMIN_PASSPHRASE };
+    const created = await post("keys/create", secrets);
+    const fileSpare = toHex(publicKeyOf(secretKeyOf("spare file")));
+    assert.is(await post("keys/take-over", secrets, { sealedKey: created.file, spareKey: fileSpare }), null);
+    await blocks(4);
+    const { gridAdmin, regulator } = await agentClient(join(empty, "agent.sock")).charter();
+    assert.equal([gridAdmin, regulator], Array(2).fill({ key: created.publicKey, successor: fileSpare }));
+    assert.is((await post("keys/create", secrets)).code, "SPARE_KEY_OTHER");
+
     const takeOver = (more: object = {}) =>
       post(
         "accounts/take-over",
         { passphrase: ADMIN_PASSPHRASE },
-        { accounts: "current", ...more, sealedKey },
+        { accounts: "current", ...more, sealedKey: created.file },
       );
     const { digest, installsCopy, has } = await takeOver();
     assert.equal([installsCopy, has.lastBill, (await get()).treasury.standing], [true, 6, "outdated"]);
@@ -160,33 +167,31 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
       );
     }
 
-    // The admin key is lost as well. The spare key takes both of its roles, and gets a spare key of its own.
-    const spare = { sealedKey: handedOver.spare.file };
-    assert.is(
-      (await post("keys/take-over", { passphrase: ADMIN_PASSPHRASE }, { sealedKey })).code,
-      "SPARE_KEY_OTHER",
-    );
-    assert.is(await post("keys/take-over", { passphrase: SPARE_PASSPHRASE }, spare), null);
-    await blocks(2);
-    const keys = await get("/keys");
+    // An earlier release stored its spare key as a file. This gateway has the accounts now, and stays confirmed.
+    const sealed = await sealAdminKey(keysWith(secretKeyOf("spare file")), SPARE_PASSPHRASE, CHEAP_SCRYPT);
+    const spareFile = Buffer.from(sealed).toString("base64");
+    const ofFile = { ...secrets, spare: SPARE_PASSPHRASE };
+    const next = await post("keys/create", ofFile, { spareFile });
+    const replacement = { spareFile, sealedKey: next.file, spareKey: spareKeyOf("last").publicKey };
+    assert.is(await post("keys/take-over", ofFile, replacement), null);
+    await blocks(5);
+    const { treasury } = await get();
     assert.equal(
-      [keys.adminKey, keys.spare, keys.isRegulatorPending],
-      [handedOver.spare.publicKey, "none", true],
+      [(await get("/keys")).adminKey, treasury.standing, treasury.isConfirmed],
+      [next.publicKey, "current", true],
     );
-    const { publicKey: spareKey } = await post("keys/create", { passphrase: SPARE_PASSPHRASE });
-    const former = await post("keys/name", { passphrase: ADMIN_PASSPHRASE }, { spareKey, sealedKey });
-    assert.is(former.code, "FOUNDING_KEY_FORMER");
-    assert.is(await post("keys/name", { passphrase: SPARE_PASSPHRASE }, { spareKey, ...spare }), null);
-    await blocks(3);
-    const { gridAdmin, regulator } = await agentClient(join(empty, "agent.sock")).charter();
-    assert.equal(
-      [gridAdmin, regulator],
-      Array(2).fill({ key: handedOver.spare.publicKey, successor: spareKey }),
-    );
+    for (const name of names)
+      assert.equal(
+        (await billed.street.gateway(name).agent.view.status()).health.faults
+          .map(({ code }) => code)
+          .filter((code) => /^(ADMIN_KEY|TREASURER|CHANGE)_/.test(code)),
+        ["ADMIN_KEY_REPLACED"],
+        name,
+      );
   });
 }
 
-test("an empty gateway bills the next month from the backup of its setup, the neighbours' copy and the admin key", () =>
+test("an empty gateway bills the next month from the backup of its setup, the neighbours' copy and the spare key", () =>
   withTemporaryDirectory((root) =>
     withBilledStreet({ from: START, until: "2026-04-02", solarPeakW: SOLAR_PEAK_W }, (billed) =>
       run(billed, root),

@@ -1,4 +1,5 @@
 /** One home of the lab, whose gateway is set up in the wizard by the steps of the guides. */
+
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync } from "node:fs";
@@ -18,6 +19,7 @@ import { eventually } from "../../support/base/until.ts";
 import type { Chromium, Tab } from "../../support/browser/chromium.ts";
 import { PHONE } from "../../support/browser/pageFlaws.ts";
 import { saveAdminKey } from "../../support/browser/saveAdminKey.ts";
+import { keepSpareWords } from "../../support/browser/spareKey.ts";
 import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 import { guideReader } from "../../support/guides/guideReader.ts";
 import { EdsoProcess, TRUSTED_CLOCK } from "../../support/processes/edsoProcess.ts";
@@ -105,6 +107,7 @@ export class Home {
       "Continue",
     );
     await does(phone, ["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE], "Create the street");
+    await keepSpareWords(phone);
     await saveAdminKey(phone, this.#site.directory);
     this.startAgent();
     await eventually("the agent runs", async () => (await this.status()) !== null);

@@ -10,6 +10,7 @@ import { eventually } from "../../support/base/until.ts";
 import type { Chromium, Tab } from "../../support/browser/chromium.ts";
 import { PHONE } from "../../support/browser/pageFlaws.ts";
 import { saveAdminKey } from "../../support/browser/saveAdminKey.ts";
+import { keepSpareWords } from "../../support/browser/spareKey.ts";
 import { startLineOverTcp } from "../../support/devices/lineOverTcp.ts";
 import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 import { guideReader } from "../../support/guides/guideReader.ts";
@@ -145,6 +146,7 @@ async function create({ network }: Setting, name: string, { gateway, phone }: Ho
     ["Confirm passphrase", KEY_PASSPHRASE],
     "Create the street",
   );
+  await keepSpareWords(phone);
   await phone.sees("Save the admin key now");
   await eventually("the agent runs", async () => (await gateway.sh("systemctl is-active edso")) !== "", WAIT);
   const downloads = join(network.work, `${name}-phone`);

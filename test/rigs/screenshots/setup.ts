@@ -12,6 +12,7 @@ import { eventually } from "../../support/base/until.ts";
 import type { Chromium, Tab } from "../../support/browser/chromium.ts";
 import { PHONE } from "../../support/browser/pageFlaws.ts";
 import { saveAdminKey } from "../../support/browser/saveAdminKey.ts";
+import { keepSpareWords } from "../../support/browser/spareKey.ts";
 import { guideReader } from "../../support/guides/guideReader.ts";
 import { Board } from "../../support/web/foundingStreet.ts";
 import { type EmptyGateway, withEmptyGateway } from "./emptyGateway.ts";
@@ -114,6 +115,7 @@ async function createStreet(tab: Tab, shots: Screenshots, neighbourCode: string)
   for (const text of ["€0.20/kWh", "Not registered yet", "Europe/Vienna"]) await tab.sees(text);
   await shots.take(tab, "page-key", WHOLE_PAGE);
   await does(tab, "Create the street");
+  await keepSpareWords(tab);
   await tab.sees("Save the admin key now");
 }
 

@@ -7,6 +7,7 @@ import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts
 import type { Chromium, Tab } from "../../support/browser/chromium.ts";
 import { DESK, PHONE } from "../../support/browser/pageFlaws.ts";
 import { saveAdminKey } from "../../support/browser/saveAdminKey.ts";
+import { keepSpareWords } from "../../support/browser/spareKey.ts";
 import { type FakeBench, fakeBench } from "../../support/fakes/fakeBench.ts";
 import { fakeHome } from "../../support/fakes/fakeFounding.ts";
 import { OWN_CODE, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
@@ -99,6 +100,7 @@ async function joinAndBegin({ tab, t, take }: Visit, { founding }: PageWorld): P
   await tab.fill(t.key.second, PASSPHRASE);
   await take("key");
   await tab.press(t.key.begin);
+  await keepSpareWords(tab);
   await tab.sees(t.key.saveTitle);
   await take("save");
   await withTemporaryDirectory((phone) => saveAdminKey(tab, phone, t.key));

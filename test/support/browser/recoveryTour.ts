@@ -11,6 +11,7 @@ import * as assert from "uvu/assert";
 import { loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { sealAdminKey } from "../../../agent/app/admin/sealedAdminKey.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
+import { de as deSpare, en as enSpare } from "../../../agent/ui/adminKey/spareTexts.ts";
 import { de } from "../../../agent/ui/backup/texts/de.ts";
 import { deAdvice } from "../../../agent/ui/backup/texts/deAdvice.ts";
 import { en } from "../../../agent/ui/backup/texts/en.ts";
@@ -29,13 +30,26 @@ import { withGatewayPage } from "../web/recoveryWorld.ts";
 import type { Chromium, Tab } from "./chromium.ts";
 import { giveAdminKey } from "./giveAdminKey.ts";
 import { PHONE } from "./pageFlaws.ts";
+import { keepSpareWords, replaceAdminKey } from "./spareKey.ts";
 
 const HOME = "oak-1";
 const ADMIN_PASSPHRASE = "copper lantern meadow river";
 const AGENT = { height: 1, isClockSet: true, meters: [], connected: 0, others: 0 };
 const TEXTS = {
-  "en-GB": { t: en, w: { ...enWizard, sheet: enGateway.sheet }, advice: enAdvice, door: enHome.door },
-  "de-DE": { t: de, w: { ...deWizard, sheet: deGateway.sheet }, advice: deAdvice, door: deHome.door },
+  "en-GB": {
+    t: en,
+    spare: enSpare,
+    w: { ...enWizard, sheet: enGateway.sheet },
+    advice: enAdvice,
+    door: enHome.door,
+  },
+  "de-DE": {
+    t: de,
+    spare: deSpare,
+    w: { ...deWizard, sheet: deGateway.sheet },
+    advice: deAdvice,
+    door: deHome.door,
+  },
 };
 
 export type TourLocale = keyof typeof TEXTS;
@@ -49,7 +63,7 @@ type Visit = (typeof TEXTS)[TourLocale] & {
   /** Loads a page anew, so that the tab forgets the admin key. */
   go(fragment: string): Promise<void>;
 };
-type Kept = Readonly<Record<"adminKey" | "spareKey" | "sparePassphrase" | "code", string>>;
+type Kept = Readonly<Record<"adminKey" | "words" | "code", string>>;
 
 export function recoveryTour(browser: Chromium, locale: TourLocale, onScreen: OnScreen): Promise<void> {
   return withSteppedStreet(async (street) => {
@@ -102,35 +116,45 @@ async function startFounder(street: SteppedStreet): Promise<string> {
   return port;
 }
 
-async function endSetup({ tab, t, w, street, take }: Visit): Promise<Kept> {
-  const shownCode = async () => (await tab.page.textContent(".notice .invitation")) ?? "";
+async function endSetup(visit: Visit): Promise<Kept> {
+  const { tab, w, street, take, go } = visit;
   const isNext = ({ text }: { readonly text: string }) => tab.sees(text);
   const download = (text: string) => tab.press(text).then(() => tab.saveDownload(street.path("phone")));
   const adminKey = await download(w.key.save);
   await tab.does([w.key.saved, { file: adminKey }], w.key.savedDone);
-  await isNext(w.settled.tasks.spareKey);
+  await isNext(w.settled.tasks.invite);
   assert.is(await tab.page.locator(".main:visible").count(), 1);
   assert.ok(
     await tab.evaluate("document.querySelector('summary').getBoundingClientRect().bottom < innerHeight"),
   );
   await take("setup-end");
   const code = (await tab.page.textContent(".backup-code[aria-busy=false]")) ?? "";
-  await tab.press(t.keys.create);
-  const spareKey = await download(t.keys.download);
-  const sparePassphrase = await shownCode();
-  await tab.page.setInputFiles("#naming-passphrase-file", adminKey);
-  await tab.page.fill("#naming-passphrase", ADMIN_PASSPHRASE);
-  await tab.does([t.keys.saved, { file: adminKey }], t.keys.name);
-  await tab.sees(t.keys.savedMissing);
-  await tab.selectFile(t.keys.saved, spareKey);
-  await take("setup-spare-key");
-  await tab.press(t.keys.name);
-  await street.applyChangesDuring(isNext(w.settled.tasks.invite));
+  const words = await createSpareKey(visit, adminKey);
+  await go("");
   await tab.press(w.settled.tasks.sheet.name);
   for (const text of [code, w.sheet.keyFiles.admin, w.sheet.keyFiles.spare]) await tab.sees(text);
   await take("handover");
   await printsTwoPages(tab);
-  return { adminKey, spareKey, sparePassphrase, code };
+  return { adminKey, words, code };
+}
+
+/** This street was created without the wizard, so it has no spare key yet. */
+async function createSpareKey({ tab, t, spare, street, take, go }: Visit, adminKey: string): Promise<string> {
+  await go("#/backup/keys");
+  await tab.press(t.keys.create);
+  await tab.sees(spare.keep);
+  await take("spare-key");
+  assert.is((await tab.page.pdf()).toString("latin1").match(/\/Type \/Page\b/g)?.length, 1);
+  await tab.does(spare.kept, t.keys.name);
+  await tab.sees(spare.differs);
+  await take("spare-key-check");
+  await tab.press(spare.again);
+
+  const words = await keepSpareWords(tab, () =>
+    giveAdminKey(tab, { file: adminKey, passphrase: ADMIN_PASSPHRASE }),
+  );
+  await street.applyChangesDuring(tab.sees(t.keys.replaceText));
+  return words;
 }
 
 /** The handover sheet fills at most one page, and the backup code has its own. */
@@ -216,7 +240,7 @@ async function restore(visit: Visit, file: string, { code }: Kept, port: string)
 }
 
 /** The accounts are lost as well, and then the admin key. */
-async function takeOver({ tab, t, advice, street, take, go }: Visit, kept: Kept): Promise<void> {
+async function takeOver({ tab, t, spare, advice, street, take, go }: Visit, kept: Kept): Promise<void> {
   await street.run(`street recipient 0001 --name Later --data ~/${HOME}`);
   await rm(street.path(HOME, "accounts"), { recursive: true });
   await go("#/backup");
@@ -229,12 +253,17 @@ async function takeOver({ tab, t, advice, street, take, go }: Visit, kept: Kept)
   await street.applyChangesDuring(tab.sees(t.accounts.current));
   assert.match(await street.run(`street recipient 0001 --data ~/${HOME}`), "Later");
   await go("#/backup/keys");
-  await tab.does(
-    t.keys.lost,
-    [t.keys.file, { file: kept.spareKey }],
-    [t.keys.passphrase, kept.sparePassphrase],
-  );
+  await tab.does(t.keys.lost, [spare.words, kept.words.replace(/ \w+/, " wrod")], t.keys.createAdmin);
+  await tab.sees(spare.unknown(2));
   await take("keys");
-  await tab.press(t.keys.takeOver);
-  await street.applyChangesDuring(tab.sees(t.keys.pendingText));
+  await go("#/backup/keys");
+  const replacing = {
+    words: kept.words.toUpperCase(),
+    passphrase: ADMIN_PASSPHRASE,
+    directory: street.path("laptop"),
+  };
+  await replaceAdminKey(tab, replacing, t.keys, spare);
+  await street.applyChangesDuring(tab.sees(t.keys.replaceText));
+  await go("#/backup/accounts");
+  await tab.sees(t.accounts.current);
 }

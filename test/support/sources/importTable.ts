@@ -280,6 +280,7 @@ export const HOMES: readonly Home[] = [
   { library: /^(@ipld\/car\/|aws4fetch$)/, home: /^agent\/adapters\/records\// },
   { library: /^multiformats(\/|$)/, home: /^agent\/core\// },
   { library: /^@scure\/base$/, home: /^agent\/core\/(membership|records)\// },
+  { library: /^@scure\/bip39(\/|$)/, home: /^agent\/core\/membership\/spareWords\.ts$/ },
   { library: /^(libp2p$|@libp2p\/|@chainsafe\/|@multiformats\/)/, home: /^agent\/adapters\/transport\// },
   {
     library: /^hyperdht(\/|$)/,

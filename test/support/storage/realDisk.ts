@@ -1,17 +1,10 @@
 /** Keys and vote journal as real files, for commands that make or move them. */
+
 import { join } from "node:path";
 import { createVoteJournal } from "../../../agent/adapters/journal/voteJournalAtStart.ts";
-import { openSigner } from "../../../agent/adapters/signer/fileSigner.ts";
-import {
-  createKeys,
-  type GatewayKeys,
-  loadKeys,
-  recordsPublicKey,
-} from "../../../agent/adapters/signer/keyFiles.ts";
-import { peerIdOf } from "../../../agent/adapters/transport/peerId.ts";
+import { createKeys, loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import type { CliDependencies } from "../../../agent/cli/shared/dependencies.ts";
-import { readerOf } from "../../../agent/core/membership/sealedDirectory.ts";
-import type { Identity } from "../../../agent/ports/signer.ts";
+import { identityOf } from "../../../agent/composition/identity.ts";
 
 /** The same functions that the agent uses. */
 export const REAL_DISK: Pick<CliDependencies, "createKeys" | "loadIdentity" | "createVoteJournal"> = {
@@ -20,15 +13,4 @@ export const REAL_DISK: Pick<CliDependencies, "createKeys" | "loadIdentity" | "c
   loadIdentity: async (directory) => identityOf(await loadKeys(directory)),
 };
 
-/** Returns the identity that signs with the keys of a gateway or a GridAdmin. */
-export function identityOf({ ledger, transport, records }: GatewayKeys): Identity {
-  const signer = openSigner(ledger);
-  const recordsKey = recordsPublicKey(records);
-  return {
-    ...readerOf(ledger),
-    ...signer,
-    sign: (message) => signer.sign(message),
-    peerId: peerIdOf(transport),
-    recordsKey,
-  };
-}
+export { identityOf };

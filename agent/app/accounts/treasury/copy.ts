@@ -12,6 +12,7 @@ import { dirname, join } from "node:path";
 import { ACCOUNTS_PATH } from "../../../config/stored/accountsFiles.ts";
 import { bytes, count, decode, encode, list, text, tuple } from "../../../core/codec.ts";
 import { type Hash, hashOf } from "../../../core/hash.ts";
+import type { DirectoryReader } from "../../../core/membership/sealedDirectory.ts";
 import {
   COPY_PURPOSE,
   encodeCopyIndex,
@@ -26,7 +27,6 @@ import { DIGEST, FLAG, fieldsOf, hexOf, listOf, plain } from "../../../core/reco
 import { SEALING_KEY_BYTES } from "../../../core/sealing.ts";
 import { makeDirectoryDurably, syncDirectory } from "../../../files/durableFile.ts";
 import type { RecordFiles, RecordPacking } from "../../../ports/records.ts";
-import type { Identity } from "../../../ports/signer.ts";
 import { PIECE_BYTES, type Piece, type StoredAccounts } from "./storedAccounts.ts";
 
 /** This much content fits a block even if it does not compress. */
@@ -129,7 +129,7 @@ export async function packCopy(
 export async function unpackCopy(
   source: { readonly fetch: (digest: Hash) => Promise<Uint8Array | null>; readonly packing: RecordPacking },
   copy: Hash,
-  admin: Identity,
+  admin: DirectoryReader,
   directory: string,
 ): Promise<boolean> {
   const verified = async (digest: Hash) => {

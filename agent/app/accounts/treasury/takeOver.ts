@@ -234,8 +234,10 @@ async function fetchAccounts(
     await rm(directory, { recursive: true, force: true });
     await makeDirectoryDurably(join(directory, ACCOUNTS_DIRECTORY));
     const source = { fetch: agent.copyBlock, packing };
-    if (revision.copy !== null && (await unpackCopy(source, revision.copy, admin, directory)))
-      return revision;
+    // A treasurer that was lost together with the admin key has made its last copy for the former keys.
+    for (const reader of [admin, ...(admin.formerKey ? [admin.formerKey] : [])])
+      if (revision.copy !== null && (await unpackCopy(source, revision.copy, reader, directory)))
+        return revision;
     if (accounts === "current")
       throw new TreasuryError("TREASURER_NO_COPY", {
         why: `no gateway that is online has a copy of revision ${revision.number} that this key opens`,

@@ -92,6 +92,7 @@ const KINDS = {
   changeStuck: { codes: "CHANGE_STUCK", screen: "changes" },
   changeDoubled: { codes: "CHANGE_DOUBLED", screen: "changes" },
   changesLost: { codes: "CHANGES_DAMAGED", screen: "admin" },
+  adminKey: { codes: "ADMIN_KEY_REPLACED" },
   treasurer: { codes: "TREASURER_UNCONFIRMED", screen: "backup/accounts" },
   formerTreasurer: { codes: "TREASURER_FORMER", screen: "accounts" },
   backupNotHeld: { codes: "BACKUP_NOT_HELD", screen: "backup" },

@@ -39,7 +39,13 @@ const ATTEMPTS: Readonly<Record<string, (member: Member) => Promise<string | nul
       : review;
     return answer?.code ?? null;
   },
-  "admin key": async ({ ui }) => (await withKeyFile(ui, `${API}/recovery/keys/take-over`)).code ?? null,
+  "admin key": async ({ ui, gateway }) => {
+    const path = `${API}/recovery/keys/take-over`;
+    const spareKey = toHex(identityNamed(`spare of ${gateway.name}`).publicKey);
+    const files = { sealedKey: KEY_FILE, spareFile: KEY_FILE, spareKey };
+    const body = sealRequest(path, files, { passphrase: PASSWORD, spare: PASSWORD }, ui.wordKey);
+    return (await ui.page.ask(path, body)).body.code ?? null;
+  },
 };
 
 /** Returns null for a home with the admin key. */

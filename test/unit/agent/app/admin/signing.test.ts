@@ -2,12 +2,9 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { planSigningAgain } from "../../../../../agent/app/admin/signAgain.ts";
+import { checkSpareKey } from "../../../../../agent/app/admin/spareKey.ts";
 import { freeSequenceOf, submitChanges } from "../../../../../agent/app/admin/submitChanges.ts";
-import {
-  nameSpareKey,
-  spareKeyState,
-  takeOverWithSpareKey,
-} from "../../../../../agent/app/admin/succession.ts";
+import { nameSpareKey, spareKeyState } from "../../../../../agent/app/admin/succession.ts";
 import { fromHex, toHex } from "../../../../../agent/core/bytes.ts";
 import { decode, encode } from "../../../../../agent/core/codec.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
@@ -261,16 +258,15 @@ test("a spare key is named for each role that the GridAdmin's key has or may tak
   }
 });
 
-test("only the named spare key takes over, and not while another step is waiting", async () => {
-  const takeOver = (agent, name) => takeOverWithSpareKey({ agent, context }, signerOf(name));
-  const agent = agentOf({ info: NAMED });
-  await failsWith(() => takeOver(agent, "other"), "SPARE_KEY_OTHER");
-  await takeOver(agent, "spare");
-  assert.equal(agent.received, [
-    byAdmin(context, 10, successionOf(context, 10, "grid-admin", "spare", "spare"), "spare"),
-  ]);
-  const busy = agentOf({ info: { ...NAMED, ...waitingStep("grid-admin", "spare") } });
-  await failsWith(() => takeOver(busy, "spare"), "SPARE_KEY_WAITING");
+test("only the spare key replaces the admin key, also after its own takeover, and not while a step is waiting", async () => {
+  const check = (info, name) => checkSpareKey({ agent: agentOf({ info }), context }, signerOf(name));
+  await check(NAMED, "spare");
+  await check({ gridAdmin: role("spare") }, "spare");
+  await failsWith(() => check(NAMED, "other"), "SPARE_KEY_OTHER");
+  await failsWith(
+    () => check({ ...NAMED, ...waitingStep("grid-admin", "spare") }, "spare"),
+    "SPARE_KEY_WAITING",
+  );
 });
 
 test.run();

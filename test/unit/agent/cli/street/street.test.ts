@@ -7,7 +7,11 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { createKeys, loadKeys } from "../../../../../agent/adapters/signer/keyFiles.ts";
 import { openAdminKey, sealAdminKey } from "../../../../../agent/app/admin/sealedAdminKey.ts";
+import { secretsOfWords } from "../../../../../agent/app/admin/spareKey.ts";
+import { readPendingTransactions } from "../../../../../agent/config/stored/pendingTransactions.ts";
 import { toHex } from "../../../../../agent/core/bytes.ts";
+import { publicKeyOf } from "../../../../../agent/core/signature.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import { type CliOverrides, edso } from "../../../../support/commands/cliWorld.ts";
 import { CHEAP_SCRYPT } from "../../../../support/fakes/cheapScrypt.ts";
@@ -73,6 +77,7 @@ test("leads from a code to a street, and asks for the mode", () =>
     assert.match(begun.out, "created the street lindenweg: haus1, haus2");
     assert.match(begun.out, "a street of two stops settling whenever one gateway is off");
     assert.match(begun.error, /warning: no prices were given/);
+    assert.match(begun.error, "the street has no spare key");
     assert.is((await stat(file)).mode & 0o777, 0o600);
     assert.is((await openAdminKey(await readFile(file), PASSPHRASE)).ledger.length, 32);
     assert.match((await street(["find"])).out, /haus2 {4}in the street/);
@@ -196,6 +201,34 @@ test("prints the confirmed neighbour and the founded street as JSON", () =>
     const begin = ["create", ...ours, "--admin-key", join(root, "admin.sealed"), "--mode", "islanded"];
     assert.is((await street(begin, { answers: PASSPHRASE })).json().schema, "edso.street/1");
     assert.is((await street(["code", "--json"])).json().kind, "member");
+  }));
+
+test("at a terminal, the spare key's words come before the street, and are named for both roles", () =>
+  withNeighbour(async ({ root, street }) => {
+    const args = [
+      "create",
+      "--alone",
+      "--street",
+      "lindenweg",
+      "--mode",
+      "islanded",
+      "--admin-key",
+      join(root, "key"),
+    ];
+    const create = (answer: string) =>
+      street(args, { isTerminal: true, answers: [PASSPHRASE, PASSPHRASE, answer] });
+    assert.match((await create("n")).error, "SIGNING_UNCONFIRMED");
+    assert.not.ok(existsSync(join(root, "haus1", "genesis.cbor")));
+
+    const { out, error } = await create("y");
+    const words = out.match(/^( +\d+\. [a-z]+){4}$/gm)?.join("\n") ?? error;
+    const spare = toHex(publicKeyOf(secretsOfWords(words).ledger));
+    const steps = (await readPendingTransactions(join(root, "haus1"))).map(({ read }) => {
+      const { authority, step, deed } = read.value.transaction.content;
+      return `${step} ${authority} ${toHex(deed.successor)}`;
+    });
+    assert.equal(steps, [`name grid-admin ${spare}`, `name regulator ${spare}`]);
+    await failsWith(() => secretsOfWords(`${words} zoo`), "SPARE_KEY_WORDS");
   }));
 
 test.run();
