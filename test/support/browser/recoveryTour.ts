@@ -9,6 +9,7 @@ import { readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { basename } from "node:path";
 import * as assert from "uvu/assert";
 import { loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
+import { validBackupCode } from "../../../agent/app/access/ownBackupCode.ts";
 import { sealAdminKey } from "../../../agent/app/admin/sealedAdminKey.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { de as deSpare, en as enSpare } from "../../../agent/ui/adminKey/spareTexts.ts";
@@ -30,6 +31,7 @@ import { withGatewayPage } from "../web/recoveryWorld.ts";
 import type { Chromium, Tab } from "./chromium.ts";
 import { giveAdminKey } from "./giveAdminKey.ts";
 import { PHONE } from "./pageFlaws.ts";
+import { signIn } from "./signIn.ts";
 import { keepSpareWords, replaceAdminKey } from "./spareKey.ts";
 
 const HOME = "oak-1";
@@ -189,7 +191,24 @@ async function resetPassword(visit: Visit, kept: Kept): Promise<string> {
   await go("#/gateway");
   await tab.sees(w.sheet.incomplete);
   assert.is(await tab.page.locator(".sheet").count(), 1);
-  return backupCode!;
+  return signInAfterUpdate(visit, backupCode!);
+}
+
+/** Release 0.5.0 did not record who had seen the backup code, so the next sign-in replaces it. Returns the new one. */
+async function signInAfterUpdate({ tab, door, street, take, go }: Visit, earlier: string): Promise<string> {
+  await new OwnerFiles(street.path(HOME), randomBytes).choose({ keptBackupCodeHash: undefined });
+  await tab.page.context().clearCookies();
+  await go("#/backup");
+  await signIn(tab, "password", PASSWORD);
+  await tab.sees(door.backupCode.keep);
+  const code = (await tab.page.textContent(".sheet .backup-code[aria-busy=false]")) ?? "";
+  await take("backup-code");
+  await tab.press(door.newCode.done);
+  await tab.page.locator(".recovery").waitFor({ state: "detached" });
+
+  assert.is.not(code, earlier);
+  assert.is(await validBackupCode(new OwnerFiles(street.path(HOME), randomBytes)), code);
+  return code;
 }
 
 /** The household has a password and the street has accounts, so this backup needs the one and contains the other. */
