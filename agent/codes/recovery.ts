@@ -4,8 +4,8 @@
 export const RECOVERY = {
   ADMIN_KEY_REPLACED: { what: "the street's admin key was replaced with its spare key in the last week", next: "ask the GridAdmin whether this was intended; if it was not, pay no bill with a new IBAN" },
   BACKUP_CODE_MISSING: { what: "this gateway has no backup code, so it makes no copies", next: "sign in to the web UI with the password, or run `edso owner backup-code`" },
-  BACKUP_MISSING: { what: "this gateway knows of no backup", next: "make one under Backup in the web UI, or with `edso backup`" },
-  BACKUP_OUTDATED: { what: "the newest backup is out of date", next: "make a new one under Backup in the web UI, or with `edso backup`" },
+  BACKUP_MISSING: { what: "the street has no other gateway that could hold this one's backup", next: "until another home joins, only a file from Backup in the web UI or from `edso backup --full` restores this gateway" },
+  BACKUP_OUTDATED: { what: "a neighbour holds a newer backup than the one from which this gateway was restored, so the gateway makes no copies", next: "restore that backup on an empty card, or discard it with `edso owner backup-code --new`" },
   RECOVERY_DECLARED_LOST: { what: "the street has been recovered without this gateway, which was declared lost", next: "ask the GridAdmin for an invitation, then reset this gateway and join with new keys" },
   RECOVERY_ELSEWHERE: { what: "the voters have made their recovery reports for another gateway", next: "continue the recovery in the web UI of the gateway on which it was requested" },
   RECOVERY_NOT_NEEDED: { what: "the street is settling, so it needs no recovery", next: "move out the homes that have left under Administration in the web UI" },

@@ -1,4 +1,4 @@
-/** The errors of a restore in the web UI. */
+/** The errors of fetching a neighbour's backup, and of a restore in the web UI. */
 import { AgentError } from "../../core/errors.ts";
 
-export class RecoveryError extends AgentError<"RESTORE_NO_SPACE"> {}
+export class RecoveryError extends AgentError<"BACKUP_NO_COPY" | "RESTORE_NO_SPACE"> {}

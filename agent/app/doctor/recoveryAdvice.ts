@@ -11,14 +11,16 @@ export function recoveryAdvice(config: Config, { agentClient }: GatewayAccess): 
   return recoveryFacts(config, agentClient(config.api.socket)).then(adviceOf, () => []);
 }
 
-function adviceOf({ lacksBackupCode, lacksSpareKey }: RecoveryFacts): readonly Advice[] {
-  const advice = (code: Code, why = ""): Advice => ({
+function adviceOf({ lacksBackupCode, copies, isSite, lacksSpareKey }: RecoveryFacts): readonly Advice[] {
+  const advice = (code: Code): Advice => ({
     code,
-    says: CODES[code].what + why,
+    says: CODES[code].what,
     next: CODES[code].next,
   });
   return [
     ...(lacksBackupCode ? [advice("BACKUP_CODE_MISSING")] : []),
+    ...(copies?.state === "alone" && !isSite ? [advice("BACKUP_MISSING")] : []),
+    ...(copies?.state === "newer" ? [advice("BACKUP_OUTDATED")] : []),
     ...(lacksSpareKey ? [advice("SPARE_KEY_MISSING")] : []),
   ];
 }

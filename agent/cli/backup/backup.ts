@@ -4,8 +4,9 @@
 
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import { serviceFiles } from "../../app/backup/contents.ts";
+import { handOutCopy } from "../../app/backup/handOutCopy.ts";
 import {
   AccountsChangedError,
   type BackupLedger,
@@ -22,12 +23,14 @@ import { syncDirectory } from "../../files/durableFile.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { ownerAccessOf } from "../shared/options/ownerFilesOption.ts";
 import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../shared/options/passphrase.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { withProgressOver } from "../shared/terminal/progress.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 
-type Flags = GatewayFlags & PassphraseFlags & { readonly out: string; readonly full?: boolean };
+type Flags = GatewayFlags &
+  PassphraseFlags & { readonly out: string; readonly full?: boolean; readonly of?: string };
 
 /** Only the owner may read the file, so that other users cannot try to guess the passphrase. */
 const FILE_MODE = 0o600;
@@ -39,7 +42,35 @@ export function backupCommand(dependencies: MeterDependencies): Command {
     .requiredOption("--out <file>", "file to write; must not exist")
     .option("--full", "also include the ledger, statements and a site's GridAdmin keys")
     .option(...PASSPHRASE_OPTION)
-    .action((flags: Flags) => backUp(flags, dependencies));
+    .addOption(
+      new Option("--of <home>", "write the encrypted backup that the neighbours hold of that home").conflicts(
+        ["full", "passphraseFile"],
+      ),
+    )
+    .action((flags: Flags) =>
+      flags.of === undefined ? backUp(flags, dependencies) : writeCopy(flags.of, flags, dependencies),
+    );
+}
+
+async function writeCopy(home: string, flags: Flags, dependencies: MeterDependencies): Promise<void> {
+  const { terminal, agentClient } = dependencies;
+  const { out: path } = flags;
+  if (existsSync(path)) throw new AppError("CLI_FILE_EXISTS", { path });
+
+  const agent = agentClient(configOf(flags, dependencies).api.socket);
+  const { found, bytes } = await handOutCopy(agent, home, ownerAccessOf(flags, dependencies, "backup").audit);
+  await writeNewFile(path, bytes(), FILE_MODE);
+  await syncDirectory(dirname(path));
+
+  const warn = (holders: readonly string[], what: string) =>
+    holders.length > 0 && terminal.error(`edso: warning: ${what} from ${holders.join(", ")} was not used\n`);
+  warn(found.outdated, "an older backup");
+  warn(found.invalid, "a damaged or altered backup");
+  const lines = [
+    `wrote ${path}: backup of gateway ${home}, made at ${new Date(found.madeAtMs).toISOString()}`,
+    `Give it only to that household, whose backup code begins with ${found.code}.`,
+  ];
+  terminal.out(wrapped(`${lines.join("\n")}\n`, terminal.columns));
 }
 
 async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<void> {

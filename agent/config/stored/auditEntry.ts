@@ -16,7 +16,7 @@ const ACTIONS = [
   "region-connected", "region-delegated", "delegation-ended", "region-disconnected", "uploads-forbidden", "uploads-allowed",
   "bank-details-changed", "issuer-bank-changed", "mail-server-changed", "accounts-taken-over",
   "settings-changed", "meters-changed", "update-requested", "protocol-upgraded",
-  "backup-made", "restored", "continued-alone", "spare-key-named", "spare-key-used",
+  "backup-made", "copy-downloaded", "restored", "continued-alone", "spare-key-named", "spare-key-used",
   "recovery-requested", "recovery-withdrawn", "recovery-confirmed", "recovery-signed",
 ] as const;
 

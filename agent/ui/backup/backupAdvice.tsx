@@ -24,6 +24,7 @@ export function BackupAdvice(): VNode | null {
         <AccountsAdvice view={view} />
         <ServicesAdvice view={view} />
         <CodeAdvice view={view} href="#/backup" />
+        <CopiesAdvice view={view} href="#/backup" />
         <SpareKeyAdvice view={view} />
       </>
     )
@@ -42,6 +43,13 @@ export function CodeAdvice({ view, href }: Props & { readonly href?: string }): 
       {href && <LinkRow href={href} text={texts.open} />}
     </Notice>
   );
+}
+
+/** A site without a witness has a stick, or gets a backup with its bills. */
+export function CopiesAdvice({ view, href }: Props & { readonly href?: string }): VNode | null {
+  const state = view.copies?.state;
+  if (state !== "newer" && (state !== "alone" || view.isSite)) return null;
+  return <Notice {...texts[state]}>{href && <LinkRow href={href} text={texts.open} />}</Notice>;
 }
 
 export function SpareKeyAdvice({ view }: Props): VNode | null {

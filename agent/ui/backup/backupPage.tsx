@@ -6,11 +6,12 @@ import { OwnerPage } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
 import { LinkButton } from "../shared/form.tsx";
 import { routeParts } from "../shared/route.ts";
-import { AccountsAdvice, CodeAdvice, lacksOwnCode, SpareKeyAdvice } from "./backupAdvice.tsx";
+import { AccountsAdvice, CodeAdvice, CopiesAdvice, lacksOwnCode, SpareKeyAdvice } from "./backupAdvice.tsx";
 import { ContinueAlone } from "./continueAlone.tsx";
 import { Keys } from "./keys.tsx";
 import { MakeBackup } from "./makeBackup.tsx";
-import { texts } from "./messages.ts";
+import { texts, timeText } from "./messages.ts";
+import { NeighbourBackup } from "./neighbourBackup.tsx";
 import { OwnCode } from "./ownCode.tsx";
 import { askKeys, askRecovery } from "./requests.ts";
 import { TakeOverAccounts } from "./takeOverAccounts.tsx";
@@ -33,15 +34,24 @@ export function BackupPage(): VNode {
   );
 }
 
+function Holders({ view: { copies } }: { readonly view: RecoveryView }): VNode | null {
+  if (copies?.state === "waiting") return <p>{texts.backup.waiting}</p>;
+  if (copies?.state !== "held" || copies.copy === null) return null;
+  const names = copies.holders.filter(({ isCurrent }) => isCurrent).map(({ name }) => name);
+  return <p>{texts.backup.held(timeText(copies.copy.madeAtMs), names.join(", "))}</p>;
+}
+
 function Backup({ view }: { readonly view: RecoveryView }): VNode {
   const t = texts.backup;
   return (
     <>
       <Title text={t.title} />
       <p class="lead">{t.lead}</p>
+      <Holders view={view} />
       <ContinueAlone view={view} />
       <AccountsAdvice view={view} />
       <CodeAdvice view={view} />
+      <CopiesAdvice view={view} />
       <SpareKeyAdvice view={view} />
       <h2>{t.own}</h2>
       <MakeBackup view={view} />
@@ -49,6 +59,7 @@ function Backup({ view }: { readonly view: RecoveryView }): VNode {
         <summary>{texts.code.title}</summary>
         <OwnCode view={view} />
       </details>
+      {view.copies?.state !== "alone" && <NeighbourBackup view={view} />}
       <section>
         <p class="quiet">{t.restore}</p>
         <p class="buttons">

@@ -19,5 +19,5 @@ export const deWhoReads: typeof enWhoReads = {
   recommended: (days) => `${days} Tage (empfohlen)`,
   option: (days) => `${days} Tage`,
   questionText: (days) =>
-    `Jeder Haushalt behält seine eigenen Werte dauerhaft. Die Kassenführung und eine Stellvertretung speichern ${days} Tage für die Rechnungen. Nach dem Ausfall einer SD-Karte braucht ein Haushalt für ältere Werte seine Sicherung.`,
+    `Jeder Haushalt behält seine eigenen Werte dauerhaft. Die Kassenführung und eine Stellvertretung speichern ${days} Tage für die Rechnungen.`,
 };

@@ -18,5 +18,5 @@ export const enWhoReads = {
   recommended: (days: number) => `${days} days (recommended)`,
   option: (days: number) => `${days} days`,
   questionText: (days: number) =>
-    `Each home keeps its own figures permanently, and the treasurer and one deputy keep ${days} days for the bills. After a failed SD card, a home needs its backup for older figures.`,
+    `Each home keeps its own figures permanently, and the treasurer and one deputy keep ${days} days for the bills.`,
 };

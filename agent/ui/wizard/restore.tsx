@@ -45,6 +45,7 @@ export function Restore(): VNode {
   return (
     <>
       <Title text={t.title} />
+      <p class="lead">{t.lead}</p>
       {view.kind === "restoring" && <Progress text={t.restoring} percent={view.percent} />}
       {view.kind === "done" && <Success>{t.done}</Success>}
       {view.kind !== "restoring" && view.kind !== "done" && <OpenBackup view={view} show={show} />}

@@ -21,7 +21,17 @@ export class BackupCodes {
 
   /** Returns the code for a sheet. It is a new one if `isNew` is set, or if the stored one is not the household's. */
   async forSheet(isNew: boolean): Promise<string> {
-    return (isNew ? null : await validBackupCode(this.#parts.modules.household.files)) ?? this.#draw();
+    if (isNew) return this.#draw();
+    const { household, recovery } = this.#parts.modules;
+    const valid = await validBackupCode(household.files);
+    if (valid !== null) return valid;
+
+    // A new code would also end a newer copy that a neighbour holds, which only the household may decide.
+    const copies = await recovery
+      .agent()
+      .ownCopy()
+      .catch(() => null);
+    return copies?.state === "newer" ? this.forFile() : this.#draw();
   }
 
   forFile(): string {

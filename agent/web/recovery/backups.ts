@@ -3,17 +3,21 @@
 import { randomBytes } from "node:crypto";
 import type { ServerResponse } from "node:http";
 import type { Context } from "hono";
+import type { Audit } from "../../app/access/audit.ts";
 import { accountsPaths } from "../../app/backup/fullContents.ts";
-import { type BackupLedger, type PreparedBackup, prepareBackup } from "../../app/backup/makeBackup.ts";
+import { handOutCopy } from "../../app/backup/handOutCopy.ts";
+import { type BackupLedger, prepareBackup } from "../../app/backup/makeBackup.ts";
 import { agentSource } from "../../app/ledger/source.ts";
 import { hasKnownRevisions } from "../../config/stored/accountsFiles.ts";
+import { readDisplayNames } from "../../config/stored/displayNameFiles.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
+import { shownName } from "../../core/membership/displayName.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
 import { attachAs } from "../attachment.ts";
 import type { PageParts } from "../pageParts.ts";
 import { sealFor } from "./backupCodes.ts";
 import { ownConfig } from "./recoveryView.ts";
-import type { OfferedBackup } from "./recoveryViews.ts";
+import type { CopiedHome, OfferedBackup, OfferedCopy } from "./recoveryViews.ts";
 
 /** A phone may hand a download to another program, which requests it again. A ticket therefore has several uses. */
 const OFFER_MS = 600_000;
@@ -24,7 +28,7 @@ type Offer = {
   readonly ticket: string;
   readonly untilMs: number;
   readonly fileName: string;
-  write(): ReturnType<PreparedBackup["write"]>;
+  write(): AsyncGenerator<Uint8Array, unknown>;
 };
 
 /** Holds the newest offer. */
@@ -45,17 +49,26 @@ export class Backups {
       const ledger = await this.#ledger();
       const { nowMs } = modules.clock;
       const backup = await prepareBackup({ ...modules.recovery, ...own, nowMs });
-      const ticket = randomBytes(TICKET_BYTES).toString("hex");
-      const fileName = `${own.config.name}-${new Date(nowMs()).toISOString().slice(0, 10)}.backup`;
-      this.#offer = {
-        ticket,
-        fileName,
-        untilMs: performance.now() + OFFER_MS,
-        write: () => backup.write(code, ledger),
-      };
+      const ticket = this.#keep(own.config.name, nowMs(), () => backup.write(code, ledger));
       const sealedCode = sealFor(phoneKey, code);
       return { ticket, isFull: ledger !== null, sealedCode };
     });
+  }
+
+  /** Lists the other homes. */
+  async copiedHomes(): Promise<readonly CopiedHome[]> {
+    const { modules } = this.#parts;
+    const { homes } = await modules.recovery.agent().copiedHomes();
+    const names = readDisplayNames(modules.dataDirectory);
+    const others = homes.filter(({ name }) => name !== ownConfig(modules).config.name);
+    return others.map(({ name }) => ({ name, shownName: shownName(name, names) }));
+  }
+
+  /** @throws RecoveryError `BACKUP_NO_COPY` */
+  async offerCopy(name: string, audit: Audit): Promise<OfferedCopy> {
+    const { found, bytes } = await handOutCopy(this.#parts.modules.recovery.agent(), name, audit);
+    const { madeAtMs, code: codeStart, outdated, invalid } = found;
+    return { ticket: this.#keep(name, madeAtMs, bytes), madeAtMs, codeStart, outdated, invalid };
   }
 
   /** @throws AccountsError `PAGE_JOB_GONE`, `PAGE_BUSY` */
@@ -79,6 +92,14 @@ export class Backups {
     attachAs(context, offer.fileName);
     context.header("transfer-encoding", "chunked");
     return context.body(this.#streamOf(first.done ? new Uint8Array() : first.value, file, outgoing));
+  }
+
+  /** Replaces the offer, and returns its ticket. */
+  #keep(name: string, madeAtMs: number, write: Offer["write"]): string {
+    const ticket = randomBytes(TICKET_BYTES).toString("hex");
+    const fileName = `${name}-${new Date(madeAtMs).toISOString().slice(0, 10)}.backup`;
+    this.#offer = { ticket, fileName, untilMs: performance.now() + OFFER_MS, write };
+    return ticket;
   }
 
   /** A failure ends the connection, so that the browser does not keep a part of the file as if it were complete. */

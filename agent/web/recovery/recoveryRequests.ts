@@ -1,6 +1,7 @@
 /** Schemas of the requests for backups, restores and the spare admin key. */
 
 import * as z from "zod";
+import { MEMBER_NAME } from "../../core/membership/enrolment.ts";
 import { admitRequest, inviteRequest, publicKey, scanRequest } from "../requestSchemas.ts";
 
 const MAX_LINES = 64;
@@ -15,6 +16,7 @@ export const backupRequest = inviteRequest
   .pick({ phoneKey: true })
   .extend({ password: passphrase.optional() });
 export const codeRequest = backupRequest.extend({ isNewCode: z.boolean().optional() });
+export const copyRequest = z.strictObject({ name: z.string().regex(MEMBER_NAME), password: passphrase });
 export const shownRequest = z.strictObject({ codeStart: z.string().length(4), isKept: z.boolean() });
 
 const count = z

@@ -16,6 +16,7 @@ import {
   accountsRequest,
   backupRequest,
   codeRequest,
+  copyRequest,
   createKeyRequest,
   nameRequest,
   passphraseRequest,
@@ -71,6 +72,13 @@ function serveBackups(app: Hono, parts: PageParts): void {
     return offered;
   });
   app.get("/backup/:ticket", async (context) => (await backups()).download(context));
+
+  // A setup code is on a sheet that others may have seen, so it gets no neighbour's backup.
+  app.use("/copies", only(parts, isOwner));
+  app.get("/copies", async (context) => context.json(await (await backups()).copiedHomes()));
+  serveWithPassword(app, parts, "/copies", copyRequest, async ({ name }, context) =>
+    (await backups()).offerCopy(name, auditOf(context, parts)),
+  );
 
   serveWithPassword(app, parts, "/code", codeRequest, async ({ phoneKey, isNewCode = false }) => {
     const { sealFor } = await import("./backupCodes.ts");

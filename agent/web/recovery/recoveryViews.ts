@@ -37,6 +37,18 @@ export type OfferedBackup = {
   readonly sealedCode: string;
 };
 
+/** A home whose backup this gateway can fetch. `shownName` includes its display name. */
+export type CopiedHome = { readonly name: string; readonly shownName: string };
+
+/** A neighbour's backup that can be downloaded, with the holders that served an older or an invalid one. */
+export type OfferedCopy = {
+  readonly ticket: string;
+  readonly madeAtMs: number;
+  readonly codeStart: string;
+  readonly outdated: readonly string[];
+  readonly invalid: readonly string[];
+};
+
 /** What a backup would restore. */
 export type RestorePreview = {
   readonly id: string;

@@ -4,8 +4,10 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
+import { storedBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
 import { type House, startHouse } from "../../rigs/site/simulatedHouse.ts";
 import { QUARTER_MS } from "../../support/base/quarterMs.ts";
+import { eventually } from "../../support/base/until.ts";
 import { waitLongerForMeters } from "../../support/devices/steppedMeters.ts";
 import {
   type GuideShell,
@@ -14,6 +16,7 @@ import {
   type Started,
   withSteppedShell,
 } from "../../support/guides/guideShell.ts";
+import { agentAt } from "../../support/processes/nextBlock.ts";
 
 const HOMES = [1, 2, 3, 4];
 const PASSPHRASE = "plum tractor velvet harbour\n";
@@ -113,15 +116,28 @@ async function monitor(shell: GuideShell, street: OakRoad): Promise<void> {
 }
 
 async function replaceGateway(shell: GuideShell, street: OakRoad): Promise<void> {
+  const directory = join(shell.directory, "oak-1");
+  const code = storedBackupCode(directory)!;
   const before = async (text: string) => {
-    if (text.includes("edso restore")) {
+    if (text.includes("--of oak-1")) {
+      await eventually(
+        "a neighbour holds the backup",
+        async () => (await agentAt(directory).ownCopy()).state === "held",
+      );
       await street.stop(1);
+      shell.gateway = "oak-2";
+    }
+    if (text.includes("edso restore")) {
+      shell.gateway = "oak-1";
       await shell.run("rm -r oak-1");
     }
     if (text.includes("systemctl restart")) await street.start(1);
     if (text.includes("edso status")) await shell.stepUntil("edso status", VOTER);
   };
-  const reader = street.reader({ before, answers: () => PASSPHRASE });
+  const reader = street.reader({
+    before,
+    answers: (text) => (text.includes("edso restore") ? `${code}\n` : PASSPHRASE),
+  });
   await shell.follow("docs/guides/backup.md#make-a-backup,replace-a-gateway", reader);
 }
 

@@ -136,8 +136,9 @@ test("a code is stored only once it is shown, and the household replaces every c
         storedBackupCode(directory),
         (await browser.ask(url, "owner")).body.needsBackupCode,
       ];
+      const absent = () => Promise.reject(new Error("no agent"));
       const access = {
-        agentClient: () => ({ charter: () => Promise.reject(new Error("no agent")) }),
+        agentClient: () => ({ charter: absent, ownCopy: absent }),
       } as never;
       const advice = async () =>
         (await recoveryAdvice(loadConfig(join(directory, "edso.yaml"), {}), access)).map(({ code }) => code);
@@ -181,6 +182,20 @@ test("a code is stored only once it is shown, and the household replaces every c
       );
     }),
   ));
+
+test("doctor gives advice only if no neighbour can hold the backup, or if one holds a newer backup", () =>
+  withTemporaryDirectory(async (directory) => {
+    await newBackupCode(await gatewayIn(directory));
+    const adviceIn = async (state: string) => {
+      const agent = { charter: () => Promise.reject(new Error("unknown")), ownCopy: async () => ({ state }) };
+      const config = loadConfig(join(directory, "edso.yaml"), {});
+      return (await recoveryAdvice(config, { agentClient: () => agent } as never)).map(({ code }) => code);
+    };
+
+    assert.equal([await adviceIn("held"), await adviceIn("waiting")], [[], []]);
+    assert.equal(await adviceIn("alone"), ["BACKUP_MISSING"]);
+    assert.equal(await adviceIn("newer"), ["BACKUP_OUTDATED"]);
+  }));
 
 test("a restore refuses bad files, adapts a serial port, writes the genesis last and survives power cuts", () =>
   withTemporaryDirectory(async (root) => {

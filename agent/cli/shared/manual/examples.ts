@@ -72,6 +72,10 @@ export const EXAMPLES: readonly Example[] = [
   ["edso clock confirm --time 2027-03-01T14:05:00+01:00", "Confirm the clock against your own watch."],
   ["edso owner code", "Print a new owner code, to replace a forgotten password."],
   ["edso update edso_0.2.0_arm64.edso-update", "Install an update from a file. Run this as root."],
+  [
+    "edso backup --of oak-2 --out oak-2.backup",
+    "Fetch the encrypted backup of a neighbour whose gateway has failed.",
+  ],
   ["edso backup --out oak-1.backup", "Back up keys and configuration. The command asks for a passphrase."],
   ["edso restore oak-1.backup --data /var/lib/edso", "Restore a backup on a replacement gateway."],
   ["edso reset --data /var/lib/edso", "Prepare a gateway for another household."],

@@ -5,6 +5,10 @@ export const de: typeof en = {
   backup: {
     title: "Sicherung",
     lead: "Mit einer Sicherung und ihrem Code ersetzt eine neue SD-Karte ein Gateway in wenigen Minuten.",
+    held: (date, homes) =>
+      `Ihr Gateway sichert sich selbst. Seine verschlüsselte Sicherung vom ${date} liegt bei ${homes}.`,
+    waiting:
+      "Noch kein Nachbar hat die aktuelle Sicherung. Das Gateway sendet sie, sobald es einen erreicht.",
     password: "Ihr Passwort",
     passwordMissing: "Geben Sie Ihr Passwort ein.",
     own: "Eine eigene Datei",
@@ -23,6 +27,19 @@ export const de: typeof en = {
     begins: (start) => `Ihr Code beginnt mit ${start}.`,
     replace: "Code ersetzen, weil er verloren ist oder jemand anderes ihn gesehen hat",
     show: "Code anzeigen",
+  },
+  neighbour: {
+    title: "Das Gateway eines Nachbarn ist ausgefallen",
+    text: "Sie können die verschlüsselte Sicherung dieses Haushalts herunterladen. Geben Sie die Datei nur diesem Haushalt, der sie mit seinem eigenen Code öffnet. Ihr Gateway protokolliert den Download.",
+    needsPassword:
+      "Melden Sie sich mit dem Passwort des Haushalts an, um die Sicherung eines Nachbarn herunterzuladen.",
+    none: "Kein erreichbares Gateway hat die Sicherung eines Nachbarn. Schalten Sie die anderen Gateways ein.",
+    fetch: "Sicherung suchen",
+    found: (name) => `Die Sicherung von ${name}`,
+    madeAt: (date, start) => `Sie ist vom ${date}. Ihr Sicherungscode beginnt mit ${start}.`,
+    outdated: (homes) => `Eine ältere Sicherung bei ${homes} wurde nicht verwendet.`,
+    invalid: (homes) => `Eine beschädigte oder veränderte Sicherung bei ${homes} wurde nicht verwendet.`,
+    download: "Sicherung des Nachbarn herunterladen",
   },
   alone: {
     title: "Das Gateway sucht seine Nachbarn",
@@ -52,6 +69,7 @@ export const de: typeof en = {
   },
   restore: {
     title: "Sicherung wiederherstellen",
+    lead: "Ein Nachbar kann Ihre Sicherung auf seinem Gateway herunterladen, unter „Einstellungen“ und „Sicherung“.",
     file: "Sicherungsdatei",
     code: "Sicherungscode oder Passphrase",
     codeHint:
@@ -201,6 +219,8 @@ export const de: typeof en = {
       "Diese Sicherung stammt von einer neueren edso-Version. Aktualisieren Sie zuerst dieses Gateway.",
     BACKUP_PASSPHRASE_WRONG:
       "Dieser Code öffnet die Sicherung nicht. Prüfen Sie ihn und versuchen Sie es erneut.",
+    BACKUP_NO_COPY:
+      "Kein erreichbares Gateway hat eine vollständige Sicherung dieses Haushalts. Schalten Sie die anderen Gateways ein.",
     RESTORE_NOT_EMPTY:
       "Dieses Gateway ist bereits eingerichtet, deshalb wurde nichts wiederhergestellt. Verwenden Sie eine neue SD-Karte.",
     RESTORE_NOT_ALONE: "Das Gateway sucht keine Nachbarn mehr. Laden Sie die Seite neu.",

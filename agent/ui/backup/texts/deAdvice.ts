@@ -4,6 +4,14 @@ import type { enAdvice } from "./enAdvice.ts";
 export const deAdvice: typeof enAdvice = {
   noCode: "Sie haben noch keinen eigenen Sicherungscode",
   noCodeText: "Sie brauchen ihn, um dieses Gateway wiederherzustellen, wenn seine SD-Karte ausfällt.",
+  alone: {
+    title: "Noch kein Nachbar bewahrt Ihre Sicherung auf",
+    text: "Bis ein weiterer Haushalt beitritt, kann nur eine heruntergeladene Sicherung dieses Gateway wiederherstellen.",
+  },
+  newer: {
+    title: "Ein Nachbar hat eine neuere Sicherung",
+    text: "Dieses Gateway wurde aus einer älteren wiederhergestellt und sichert sich nicht selbst. Spielen Sie die Sicherung des Nachbarn auf einer leeren SD-Karte ein, oder verwerfen Sie sie, indem Sie Ihren Sicherungscode ersetzen.",
+  },
   open: "Sicherung öffnen",
   noSpare: "Die Gemeinschaft hat keinen Ersatzschlüssel",
   noSpareText:

@@ -4,6 +4,9 @@ export const en = {
   backup: {
     title: "Backup",
     lead: "With a backup and its code, a new SD card takes a gateway’s place in a few minutes.",
+    held: (date: string, homes: string) =>
+      `Your gateway backs itself up. Its encrypted backup of ${date} is held by ${homes}.`,
+    waiting: "No neighbour has the current backup yet. The gateway sends it as soon as it reaches one.",
     password: "Your password",
     passwordMissing: "Enter your password.",
     own: "A file of your own",
@@ -22,6 +25,18 @@ export const en = {
     begins: (start: string) => `Your code begins with ${start}.`,
     replace: "Replace the code, because it is lost or somebody else has seen it",
     show: "Show the code",
+  },
+  neighbour: {
+    title: "A neighbour’s gateway has failed",
+    text: "You can download that home’s encrypted backup. Give the file only to that household, which opens it with its own code. Your gateway records the download.",
+    needsPassword: "Sign in with the household’s password to download a neighbour’s backup.",
+    none: "No gateway that is online holds a neighbour’s backup. Switch on the other gateways.",
+    fetch: "Find the backup",
+    found: (name: string) => `The backup of ${name}`,
+    madeAt: (date: string, start: string) => `It was made on ${date}. Its backup code begins with ${start}.`,
+    outdated: (homes: string) => `An older backup from ${homes} was not used.`,
+    invalid: (homes: string) => `A damaged or altered backup from ${homes} was not used.`,
+    download: "Download the neighbour’s backup",
   },
   alone: {
     title: "The gateway is looking for its neighbours",
@@ -51,6 +66,7 @@ export const en = {
   },
   restore: {
     title: "Restore a backup",
+    lead: "A neighbour can download your backup on its own gateway, under Settings and Backup.",
     file: "Backup file",
     code: "Backup code or passphrase",
     codeHint: "The backup code has 20 characters, and is on the sheet that came with the handover sheet.",
@@ -189,6 +205,8 @@ export const en = {
       "This file is damaged or incomplete, or is not a gateway’s backup. Use another copy of the backup.",
     BACKUP_NEWER: "A newer version of edso made this backup. Update this gateway first.",
     BACKUP_PASSPHRASE_WRONG: "This code does not open the backup. Check it and try again.",
+    BACKUP_NO_COPY:
+      "No gateway that is online holds a whole backup of this home. Switch on the other gateways.",
     RESTORE_NOT_EMPTY: "This gateway is already set up, so nothing was restored. Use a new SD card.",
     RESTORE_NOT_ALONE: "The gateway is no longer looking for neighbours. Reload the page.",
     RESTORE_NO_SPACE: "The SD card is too small for this backup. Use a larger one.",

@@ -3,6 +3,14 @@
 export const enAdvice = {
   noCode: "You have no backup code of your own yet",
   noCodeText: "You need it to restore this gateway if its SD card fails.",
+  alone: {
+    title: "No neighbour holds your backup yet",
+    text: "Until another home joins, only a backup that you have downloaded can restore this gateway.",
+  },
+  newer: {
+    title: "A neighbour holds a newer backup",
+    text: "This gateway was restored from an older one, and does not back itself up. Restore the neighbour’s backup on an empty SD card, or discard it by replacing your backup code.",
+  },
   open: "Open Backup",
   noSpare: "The street has no spare admin key",
   noSpareText:

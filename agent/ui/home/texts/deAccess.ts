@@ -136,6 +136,7 @@ export const deAccess: typeof enAccess = {
       "settings-changed": "Einstellungen geändert",
       "meters-changed": "Zähler geändert",
       "backup-made": "Sicherung erstellt",
+      "copy-downloaded": "Verschlüsselte Sicherung eines Haushalts heruntergeladen",
       restored: "Sicherung wiederhergestellt",
       "spare-key-named": "Ersatzschlüssel benannt",
       "recovery-requested": "Wiederherstellung der Gemeinschaft angefragt",

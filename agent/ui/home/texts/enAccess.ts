@@ -135,6 +135,7 @@ export const enAccess = {
       "settings-changed": "Settings changed",
       "meters-changed": "Meters changed",
       "backup-made": "Backup made",
+      "copy-downloaded": "A home’s encrypted backup downloaded",
       restored: "Backup restored",
       "spare-key-named": "Spare admin key named",
       "recovery-requested": "Recovery of the street requested",
