@@ -147,9 +147,10 @@ export function* streamWorkbook(
 function* openWorkbook(bytes: Uint8Array, maxBytes: number, refuse: Refusal) {
   const files = openZip(bytes, maxBytes, refuse);
   if (!files.has(WORKBOOK_PART)) throw refuse(msg`is not an xlsx workbook`);
-  const read: ReadPart = (name, handlers) => {
-    const part = files.get(name)?.() ?? new Uint8Array();
-    return readXml(part, handlers, refuse, unicodeEncoding(part));
+  const read: ReadPart = function* (name, handlers) {
+    // A workbook may lack its styles and its shared texts.
+    const part = files.get(name)?.();
+    if (part !== undefined) yield* readXml(part, handlers, refuse, unicodeEncoding(part));
   };
   const readList: ReadPart = (name, handlers) => read(name, withElementLimit(handlers, MAX_LISTED, refuse));
   const { sheets, epochMs } = yield* contentsOf(readList);

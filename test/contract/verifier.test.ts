@@ -84,9 +84,9 @@ for (const [name, verify] of VERIFIERS) {
 
 const property = suite("verifiers together");
 
-property("all verifiers accept a valid signature, and none accepts it with one flipped bit", () => {
+property("all verifiers accept a valid signature, and none accepts it with one flipped bit", async () => {
   const secrets = [SECRET, ...[1, 2, 3].map((byte) => new Uint8Array(32).fill(byte))];
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom(...secrets),
       fc.uint8Array({ maxLength: 300 }),
@@ -106,10 +106,10 @@ property("all verifiers accept a valid signature, and none accepts it with one f
   );
 });
 
-property("all verifiers agree on random bytes", () => {
+property("all verifiers agree on random bytes", async () => {
   const key = fc.uint8Array({ minLength: 32, maxLength: 32 }).map((x) => Uint8Array.of(2, ...x));
   const signature = fc.uint8Array({ minLength: 64, maxLength: 64 });
-  fc.assert(
+  await fc.assert(
     fc.property(key, signature, (anyKey, anySignature) => {
       const verdicts = VERIFIERS.map(([, verify]) => verify(anyKey, MESSAGE, anySignature));
       assert.equal(new Set(verdicts).size, 1);

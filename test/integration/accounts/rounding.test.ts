@@ -1,7 +1,7 @@
 /** The bills of any period add up to the ledger. The expected sums come from the postings in the blocks. */
 
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
@@ -15,7 +15,7 @@ const test = suite("the rounding of bills");
 const MICRO_PER_CENT = 10_000;
 const rounded = (micro: number) => Math.round(micro / MICRO_PER_CENT);
 
-test("any balances give totals that add up and are each within a cent, in whatever order they are issued", () => {
+test("any balances give totals that add up and are each within a cent, in whatever order they are issued", async () => {
   const balance = fc.oneof(fc.integer({ min: -9e8, max: 9e8 }), fc.constantFrom(0, 5_000, -5_000, 4_999));
   const accounts = fc.array(fc.record({ opening: balance, closing: balance, turn: fc.nat() }), {
     maxLength: 60,
@@ -43,7 +43,7 @@ test("any balances give totals that add up and are each within a cent, in whatev
       shares,
     );
   });
-  fc.assert(property, { seed: SEED, numRuns: 200 });
+  await fc.assert(property, { seed: SEED, numRuns: 200 });
 });
 
 test("a site's bills equal its ledger in any period, also when they are issued singly or corrected", () =>
@@ -65,7 +65,7 @@ test("a site's bills equal its ledger in any period, also when they are issued s
       };
       const shares = new Set<number | undefined>();
       const periods = fc.uniqueArray(fc.nat(23), { minLength: 2, maxLength: 2 });
-      const property = fc.asyncProperty(periods, async (hours) => {
+      const property = fc.property(periods, async (hours) => {
         const bills = await equalsLedger("--draft", Math.min(...hours), Math.max(...hours));
         for (const { account, figures } of bills)
           if (account === "house") shares.add(figures.balanceRoundingCents);

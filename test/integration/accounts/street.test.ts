@@ -3,7 +3,7 @@
 import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
@@ -88,21 +88,18 @@ test("the bills of any period equal the ledger, and a household's bill is the sa
   const at = (hour: number) =>
     `2026-03-${30 + Math.floor(hour / 24)} ${String(hour % 24).padStart(2, "0")}:00`;
   let adjusted = 0;
-  const property = fc.asyncProperty(
-    fc.uniqueArray(fc.nat(47), { minLength: 2, maxLength: 2 }),
-    async (hours) => {
-      const from = at(Math.min(...hours));
-      const to = at(Math.max(...hours));
-      const period = ["--draft", "--from", from, "--to", to];
-      const all = (await bills(...period)).map(({ bill }) => bill);
-      assert.is(totalCents(all), await chargedCents(agent, hourAt(from), hourAt(to)));
-      for (const bill of all) assertBalanced(bill);
-      const one = all.find(({ figures }) => figures.balanceRoundingCents !== undefined);
-      if (one === undefined || ++adjusted > 1) return;
-      const alone = (await run(["bill", one.account, "--json", ...period])).json() as BillsView;
-      assert.equal(alone.bills[0]?.bill.figures, one.figures);
-    },
-  );
+  const property = fc.property(fc.uniqueArray(fc.nat(47), { minLength: 2, maxLength: 2 }), async (hours) => {
+    const from = at(Math.min(...hours));
+    const to = at(Math.max(...hours));
+    const period = ["--draft", "--from", from, "--to", to];
+    const all = (await bills(...period)).map(({ bill }) => bill);
+    assert.is(totalCents(all), await chargedCents(agent, hourAt(from), hourAt(to)));
+    for (const bill of all) assertBalanced(bill);
+    const one = all.find(({ figures }) => figures.balanceRoundingCents !== undefined);
+    if (one === undefined || ++adjusted > 1) return;
+    const alone = (await run(["bill", one.account, "--json", ...period])).json() as BillsView;
+    assert.equal(alone.bills[0]?.bill.figures, one.figures);
+  });
   await fc.assert(property, { seed: SEED, numRuns: 10, examples: [[[0, roundedHour]], [[40, 23]]] });
   assert.ok(adjusted > 0);
 });

@@ -23,10 +23,10 @@ export type ChunkResult = Chunk & { readonly fault: CampaignFault | null };
 const STRIDE = 2_654_435_761;
 
 /** Runs a chunk and returns it with its first fault. */
-export function runChunk(chunk: Chunk): ChunkResult {
+export async function runChunk(chunk: Chunk): Promise<ChunkResult> {
   const run = PROPERTIES[chunk.property];
   if (run === undefined) throw new RangeError(`no property ${chunk.property}`);
-  return { ...chunk, fault: run(seedOf(chunk), chunk.cases) };
+  return { ...chunk, fault: await run(seedOf(chunk), chunk.cases) };
 }
 
 /** Returns the seed that fast-check gets for a chunk. */

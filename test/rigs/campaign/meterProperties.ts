@@ -1,5 +1,5 @@
 /** The campaign's properties of registers and late readings, on which the market relies. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { decode, encode } from "../../../agent/core/codec.ts";
 import { ROLE_SETS } from "../../../agent/core/membership/enrolment.ts";
 import type { BoundaryRegisters } from "../../../agent/core/metering/boundaryRegisters.ts";

@@ -1,5 +1,5 @@
 /** The campaign's market properties. Each case is one random street. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { applyPostings, type Money } from "../../../agent/core/market/accounts.ts";
 import { clear } from "../../../agent/core/market/auction.ts";
 import { type BalanceInput, balance } from "../../../agent/core/market/balance.ts";

@@ -1,7 +1,7 @@
 /** A worker process that runs the chunks it receives in order, until its parent disconnects. */
 import { type Chunk, runChunk } from "./chunk.ts";
 
-process.on("message", (chunk: Chunk) => {
-  process.send?.(runChunk(chunk));
+process.on("message", async (chunk: Chunk) => {
+  process.send?.(await runChunk(chunk));
 });
 process.on("disconnect", () => process.exit(0));

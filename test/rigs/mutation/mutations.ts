@@ -1,9 +1,9 @@
 /** Lists every mutation of some source files with the TypeScript compiler's parser, and draws a sample of them. */
 import { createHash } from "node:crypto";
-import type { Node, SourceFile } from "typescript/unstable/ast";
-import { isTypeNode } from "typescript/unstable/ast/is";
-import { createVirtualFileSystem } from "typescript/unstable/fs";
-import { API } from "typescript/unstable/sync";
+import type { Node, SourceFile } from "typescript/ast";
+import { isTypeNode } from "typescript/ast/is";
+import { createVirtualFileSystem } from "typescript/fs";
+import { API } from "typescript/sync";
 import { changesAt } from "./operators.ts";
 
 /** One change of one source file. */

@@ -1,6 +1,6 @@
 /** The mutation operators: which changes the rig can make at one node of a syntax tree. */
-import { type BinaryExpression, type CallExpression, type Node, SyntaxKind } from "typescript/unstable/ast";
-import * as is from "typescript/unstable/ast/is";
+import { type BinaryExpression, type CallExpression, type Node, SyntaxKind } from "typescript/ast";
+import * as is from "typescript/ast/is";
 
 /** Replaces an expression with `replacement`, or removes a statement when `replacement` is null. */
 export type Change = { readonly operator: string; readonly node: Node; readonly replacement: string | null };

@@ -1,7 +1,7 @@
 /** Compares the two markets, and reports each case for which their encoded results differ. */
 
 import * as dagCbor from "@ipld/dag-cbor";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { equalBytes, toHex } from "../../../agent/core/bytes.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { claimsOfFirst, drawnClaims, lineOfClaims } from "./drawClaims.ts";

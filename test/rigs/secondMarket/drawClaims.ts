@@ -2,7 +2,7 @@
  * Draws excesses with more fuels than a gateway has meters, and lets the production code assign those fuels to the
  * trades and the feed-in.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Cbor, encode } from "../../../agent/core/codec.ts";
 import {
   claimFuels,

@@ -2,7 +2,7 @@
  * Draws intervals with feed-in requests, offers, source restrictions, critical members, a split method and a target
  * mix.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   byDevice,
   type Device,

@@ -2,7 +2,7 @@
  * Draws intervals for both markets. They cover every mode, ties, zero energy, amounts beyond 2^53 Wh, silent members
  * and active orders.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { GridState } from "../../../agent/core/grid/gridState.ts";
 import { hashOf } from "../../../agent/core/hash.ts";
 import type { OrderKind } from "../../../agent/core/market/curtail.ts";

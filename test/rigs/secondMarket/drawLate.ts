@@ -2,7 +2,7 @@
  * Draws late readings of one interval, catch-up readings and resets. Their gaps may lack boundary registers, and the
  * policies change during them.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Money } from "../../../agent/core/market/accounts.ts";
 import type { SeriesFacts } from "../../../agent/core/market/priceSeries.ts";
 import { type MemberId, memberIdFromBytes } from "../../../agent/core/membership/address.ts";

@@ -1,7 +1,7 @@
 /**
  * Draws a household's meters and the values that its boundary registers record. Both depend on the protocol version.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   type EnrolledMeter,
   FUELS,

@@ -2,7 +2,7 @@
  * Draws a policy for a window of intervals. It covers every pricing method, zero prices, ties and the largest allowed
  * values.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { FUELS } from "../../../agent/core/membership/enrolment.ts";
 import { AFTER_ENDS, type Policy, PRICINGS, type PriceStep } from "../../../agent/core/membership/policy.ts";

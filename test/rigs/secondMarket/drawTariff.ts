@@ -1,5 +1,5 @@
 /** Draws intervals and late readings under tariffs, with replaced policies, dated prices and a mix by time. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { PublishedSeries } from "../../../agent/core/market/priceSeries.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { SINCE } from "../../../agent/core/membership/contracts.ts";

@@ -1,5 +1,5 @@
 /** Draws the terms of an interval: its policy, the balances before it, and the active bids. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type AccountId, type Money, NAMED_ACCOUNTS } from "../../../agent/core/market/accounts.ts";
 import { BID_SIDES, NO_PREFERENCE, type StandingBid } from "../../../agent/core/market/bid.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";

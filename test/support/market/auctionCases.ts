@@ -2,7 +2,7 @@
  * Generates random auctions with preferences and every scale of energy. Their price limits coincide often, seldom or
  * never, and lie inside or outside the bounds.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { AuctionInput, Offer } from "../../../agent/core/market/auction.ts";
 import type { MatchingPreferences, Origin, Preference } from "../../../agent/core/market/pairing.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";

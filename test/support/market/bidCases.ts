@@ -1,5 +1,5 @@
 /** Generates random streets whose members have bids, preferences and several fuels. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Bid, NO_PREFERENCE, type StandingBid } from "../../../agent/core/market/bid.ts";
 import type { AuctionTerms } from "../../../agent/core/market/offers.ts";
 import { type FuelAmounts, PROVENANCES } from "../../../agent/core/market/provenance.ts";

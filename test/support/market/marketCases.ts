@@ -1,5 +1,5 @@
 /** Generates random streets for the market's property tests, at every scale from zero to beyond 2^53 Wh. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { BalanceInput } from "../../../agent/core/market/balance.ts";
 import type {
   ConsumptionOrder,

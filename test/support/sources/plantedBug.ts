@@ -27,7 +27,7 @@ export type Patch = {
 export async function withPlantedBug<Exports, T>(
   module: string,
   patches: readonly Patch[],
-  use: (exports: Exports) => T,
+  use: (exports: Exports) => T | Promise<T>,
   plugins: readonly Plugin[] = [],
 ): Promise<T> {
   return withTemporaryDirectory(async (directory) => {

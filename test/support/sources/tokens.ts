@@ -1,6 +1,6 @@
 /** Splits TypeScript into tokens, with comments left out, by TypeScript's own scanner. */
-import { SyntaxKind } from "typescript/unstable/ast";
-import { createScanner } from "typescript/unstable/ast/scanner";
+import { SyntaxKind } from "typescript/ast";
+import { createScanner } from "typescript/ast/scanner";
 
 /** One token. The `text` of a string or name has its escapes resolved. */
 export type Token = {

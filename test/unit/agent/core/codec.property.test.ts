@@ -1,5 +1,5 @@
 /** Property tests with random values and random bytes: encoded values round-trip, and decoding never throws. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -51,22 +51,22 @@ const { value: anyCbor } = fc.letrec<{ value: Cbor }>((tie) => ({
   ),
 }));
 
-random("what was encoded decodes to itself", () => {
+random("what was encoded decodes to itself", async () => {
   const holds = (value: Cbor) =>
     assert.equal(decode(encode(value), anything, MAX_BYTES), { kind: "accept", value });
-  fc.assert(fc.property(anyCbor, holds), { seed, numRuns: 2_000 });
+  await fc.assert(fc.property(anyCbor, holds), { seed, numRuns: 2_000 });
 });
 
-random("decoding arbitrary bytes never throws, and accepted bytes are the canonical encoding", () => {
+random("decoding arbitrary bytes never throws, and accepted bytes are the canonical encoding", async () => {
   const holds = (received: Uint8Array) => {
     for (const decoder of Object.values(DECODERS)) decode(received, decoder, 64);
     const verdict = decode(received, anything, 64);
     if (verdict.kind === "accept") assert.equal(encode(verdict.value as Cbor), received);
   };
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 70 }), holds), { seed, numRuns: 4_000 });
+  await fc.assert(fc.property(fc.uint8Array({ maxLength: 70 }), holds), { seed, numRuns: 4_000 });
 });
 
-random("decoding a sequence of CBOR heads never throws", () => {
+random("decoding a sequence of CBOR heads never throws", async () => {
   const head = fc.constantFrom(
     0x00,
     0x18,
@@ -91,10 +91,10 @@ random("decoding a sequence of CBOR heads never throws", () => {
     const verdict = decode(Uint8Array.from(heads), anything, MAX_BYTES);
     if (verdict.kind === "accept") assert.equal(encode(verdict.value as Cbor), Uint8Array.from(heads));
   };
-  fc.assert(fc.property(fc.array(head, { maxLength: 40 }), holds), { seed, numRuns: 4_000 });
+  await fc.assert(fc.property(fc.array(head, { maxLength: 40 }), holds), { seed, numRuns: 4_000 });
 });
 
-random("one flipped bit of an encoding decodes to another value or not at all", () => {
+random("one flipped bit of an encoding decodes to another value or not at all", async () => {
   const holds = (value: Cbor, pick: number) => {
     const encoded = encode(value);
     const bit = pick % (encoded.length * 8);
@@ -102,7 +102,7 @@ random("one flipped bit of an encoding decodes to another value or not at all", 
     const verdict = decode(encoded, anything, MAX_BYTES);
     if (verdict.kind === "accept") assert.not.equal(verdict.value, value);
   };
-  fc.assert(fc.property(anyCbor, fc.nat(), holds), { seed, numRuns: 2_000 });
+  await fc.assert(fc.property(anyCbor, fc.nat(), holds), { seed, numRuns: 2_000 });
 });
 
 random.run();

@@ -83,8 +83,8 @@ street("generates from more than the sun, so that there is excess at night", () 
   );
 });
 
-street("plans what can be enrolled, whatever the seed", () => {
-  fc.assert(
+street("plans what can be enrolled, whatever the seed", async () => {
+  await fc.assert(
     fc.property(fc.integer(DEMO_GATEWAYS), fc.string({ maxLength: 64 }), (gateways, seed) => {
       const plan = planStreet(gateways, seed);
       const serials = plan.flatMap(({ meters }) => meters.map(({ serial }) => serial));

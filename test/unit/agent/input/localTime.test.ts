@@ -5,19 +5,19 @@ import { LocalTime } from "../../../../agent/input/localTime.ts";
 const QUARTER_MS = 900_000;
 
 test("the quarter hours of a month without a clock change take at most one look-up for each day", () => {
-  const { prototype } = Intl.DateTimeFormat;
-  const { formatToParts } = prototype;
+  const { prototype } = Temporal.Instant;
+  const { toZonedDateTimeISO } = prototype;
   let lookUps = 0;
-  prototype.formatToParts = function (date) {
+  prototype.toZonedDateTimeISO = function (zone) {
     lookUps += 1;
-    return formatToParts.call(this, date);
+    return toZonedDateTimeISO.call(this, zone);
   };
   try {
     const time = new LocalTime("Europe/Vienna");
     for (let quarter = 0; quarter < 30 * 96; quarter += 1)
       assert.is(time.offsetMinutesAt(Date.parse("2026-06-01") + quarter * QUARTER_MS), 120);
   } finally {
-    prototype.formatToParts = formatToParts;
+    prototype.toZonedDateTimeISO = toZonedDateTimeISO;
   }
   assert.ok(lookUps > 0 && lookUps <= 31, `${lookUps}`);
 });

@@ -1,5 +1,5 @@
 /** Tests the advice of "Best time today", and that it contradicts nothing else on the Now screen. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { ForecastView } from "../../../../agent/api/household/forecast.ts";
@@ -121,7 +121,7 @@ const EXAMPLES: readonly (readonly [string, Partial<Case>, string])[] = [
 for (const [name, change, expected] of EXAMPLES)
   test(`the advice for ${name}`, () => assert.match(screenOf({ ...USUAL, ...change }).sentence, expected));
 
-test("the advice never contradicts a notice, the figures or the prices on the screen", () => {
+test("the advice never contradicts a notice, the figures or the prices on the screen", async () => {
   const seen = new Set<string>();
   const property = fc.property(anyCase(), (one) => {
     const { outlook, sentence, notice, section } = screenOf(one);
@@ -153,7 +153,7 @@ test("the advice never contradicts a notice, the figures or the prices on the sc
       assert.ok(price === null || price <= Math.min(...prices) + 25_000, "a visibly cheaper hour exists");
     }
   });
-  fc.assert(property, { seed: propertySeed("bestTime"), numRuns: 600 });
+  await fc.assert(property, { seed: propertySeed("bestTime"), numRuns: 600 });
   assert.ok(seen.size >= 8, `${[...seen]}`);
 });
 

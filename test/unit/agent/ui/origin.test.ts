@@ -1,5 +1,5 @@
 /** Tests what the Now screen says about the origin of power, and that this contradicts nothing beside it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { HomeView } from "../../../../agent/api/household/now.ts";
@@ -90,7 +90,7 @@ for (const [name, change, ...expected] of EXAMPLES)
     for (const text of expected) assert.match(`${picture} ${best}`, text);
   });
 
-test("every share has its basis, and none contradicts the meter, the street's balance or the street's billing", () => {
+test("every share has its basis, and none contradicts the meter, the street's balance or the street's billing", async () => {
   const seen = new Set<string>();
   const property = fc.property(anyCase(), (one) => {
     const { html, picture, best, origin } = screenOf(one);
@@ -121,7 +121,7 @@ test("every share has its basis, and none contradicts the meter, the street's ba
     if (one.mode === "grid-tied" && neighbours > 0)
       assert.is(/supplier|grid operator/.test(picture), one.sharing !== "joint");
   });
-  fc.assert(property, { seed: propertySeed("origin"), numRuns: 1_500 });
+  await fc.assert(property, { seed: propertySeed("origin"), numRuns: 1_500 });
   assert.is(seen.size, 5, `${[...seen]}`);
 });
 

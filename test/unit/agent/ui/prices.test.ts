@@ -1,5 +1,5 @@
 /** What the price forms compute in the browser: suggestions, requests, and the lines of a weekly price. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { isCurrency } from "../../../../agent/input/writtenAmount.ts";
@@ -70,7 +70,7 @@ test("a form that is sent untouched changes no price, whether it is by time of d
   assert.equal({ ...again, version: 1 }, policy);
 });
 
-test("the windows that the form shows give the same week again, whichever price is edited", () => {
+test("the windows that the form shows give the same week again, whichever price is edited", async () => {
   const window = fc.record({
     days: fc.uniqueArray(fc.integer({ min: 0, max: 6 }), { minLength: 1 }),
     from: fc.constantFrom("00:00", "06:15", "22:00"),
@@ -78,7 +78,7 @@ test("the windows that the form shows give the same week again, whichever price 
     price: fc.constantFrom("0.24", "0.32", "2.5/kWh"),
   });
   const windows = fc.array(window, { maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.record({ supplierSells: windows, trade: windows }), (given) => {
       const policy = euroPolicy({ trade: "0.2", windows: given });
       const opened = inputOf(summary(policy), {});

@@ -1,6 +1,6 @@
 /** Tests that every fault of the agent becomes one cause and one action, in both languages. */
 import { fileURLToPath } from "node:url";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { CODES, type Code } from "../../../../agent/codes/codes.ts";
@@ -149,7 +149,7 @@ test("German names the homes and meters that a problem concerns", () => {
   ]);
 });
 
-test("any set of faults is shown completely, and the first problem has the state of the header", () => {
+test("any set of faults is shown completely, and the first problem has the state of the header", async () => {
   const fault = fc.tuple(fc.constantFrom("error", "warning", "info"), fc.constantFrom(...HEALTH_CODES));
   const faults = fc.uniqueArray(fault, {
     minLength: 1,
@@ -164,7 +164,7 @@ test("any set of faults is shown completely, and the first problem has the state
     assert.equal(shown.map(({ code }) => code).sort(), all.map(([, code]) => code).sort());
     assert.is(problems[0]?.state, findings[0]?.state);
   });
-  fc.assert(property, { seed: propertySeed("problems"), numRuns: 200 });
+  await fc.assert(property, { seed: propertySeed("problems"), numRuns: 200 });
 });
 
 test.run();

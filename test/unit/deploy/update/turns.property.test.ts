@@ -1,5 +1,5 @@
 /** A street updates its operating systems in turns, while homes are switched off at random. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { afterLook, afterTurn, NO_ABSENCES } from "../../../../deploy/update/lostNeighbours.ts";
@@ -91,7 +91,7 @@ function installations(switchedOff: readonly Absence[], downMs: number): readonl
 
 const test = suite("the turns of a street with random absences");
 
-test("a gateway that stays on installs within the time that the manual gives", () => {
+test("a gateway that stays on installs within the time that the manual gives", async () => {
   const holds = (street: readonly Absence[][]) => {
     const homes = new Set(street.flat().map(({ name }) => name));
     const limitMs = FIRST_NIGHT_MS + (3 + street.length + homes.size) * WEEK_MS + DAY_MS;
@@ -99,10 +99,10 @@ test("a gateway that stays on installs within the time that the manual gives", (
     const late = STEADY.filter((name) => !inTime.some((one) => one.name === name));
     assert.equal(late, []);
   };
-  fc.assert(fc.property(streets, holds), { seed, numRuns: 60, endOnFailure: true });
+  await fc.assert(fc.property(streets, holds), { seed, numRuns: 60, endOnFailure: true });
 });
 
-test("after a gateway has not returned from its update, no other installs for a week", () => {
+test("after a gateway has not returned from its update, no other installs for a week", async () => {
   const holds = (street: readonly Absence[][]) => {
     const absences = street.flat();
     const wasOff = (name: string, atMs: number) =>
@@ -122,7 +122,7 @@ test("after a gateway has not returned from its update, no other installs for a 
       assert.equal(followers, [], `${first.name} went first`);
     }
   };
-  fc.assert(fc.property(streets, holds), { seed, numRuns: 60, endOnFailure: true });
+  await fc.assert(fc.property(streets, holds), { seed, numRuns: 60, endOnFailure: true });
 });
 
 test.run();

@@ -1,7 +1,7 @@
 /** The regular check of the Wi-Fi, and changes from the web UI, with a stand-in for NetworkManager. */
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type FakeWifi, PowerCut, STORED, withFakeWifi } from "../../../support/deploy/fakeWifi.ts";
@@ -245,7 +245,7 @@ test("after any routers, mistakes and power cuts, the gateway is in a known netw
       if (steps.every((one) => one.kind !== "card"))
         for (const [ssid, key] of proved) assert.ok(gateway.stored.includes(`${ssid}: ${key}`), ssid);
     });
-  await fc.assert(fc.asyncProperty(fc.array(step, { maxLength: 6 }), holds), {
+  await fc.assert(fc.property(fc.array(step, { maxLength: 6 }), holds), {
     seed: propertySeed("checkWifi"),
     numRuns: 40,
   });

@@ -68,7 +68,7 @@ test("after its time a read is no longer open", () => {
 });
 
 /** A server that answers in order, loses some requests, and whose answers come at any time. */
-test("a read sent while not ambiguous never gets another's answer, whatever is lost or late", () => {
+test("a read sent while not ambiguous never gets another's answer, whatever is lost or late", async () => {
   const steps = fc.array(fc.record({ isTwo: fc.boolean(), isLost: fc.boolean(), delivered: fc.nat(3) }), {
     maxLength: 40,
   });
@@ -88,7 +88,7 @@ test("a read sent while not ambiguous never gets another's answer, whatever is l
       }
     }
   });
-  fc.assert(property, { seed: propertySeed("lateAnswers"), numRuns: 2000 });
+  await fc.assert(property, { seed: propertySeed("lateAnswers"), numRuns: 2000 });
 });
 
 test.run();

@@ -1,5 +1,5 @@
 /** Streams of Modbus TCP messages with wrong lengths, in random pieces and with random pauses. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { awaitedAnswer } from "../../../../drivers/modbus/answerSearch.ts";
@@ -21,7 +21,7 @@ const PIECES = fc.array(fc.tuple(fc.integer({ min: 1, max: 30 }), fc.boolean()))
 
 const test = suite("drivers/modbus/tcpMessage");
 
-test("whatever the headers state, the answer is found behind late answers and in any pieces", () => {
+test("whatever the headers state, the answer is found behind late answers and in any pieces", async () => {
   // Values that spell a header may be refused, so these have no two zeros in a row.
   const plain = (one: Exchange) =>
     one.body[1] === 3
@@ -35,15 +35,18 @@ test("whatever the headers state, the answer is found behind late answers and in
     const order = all.map((_, index) => index);
     assert.equal(receive(all, order, cuts), all.at(-1)?.body);
   });
-  fc.assert(property, RUNS);
+  await fc.assert(property, RUNS);
 });
 
-test("values that look like headers, in any order of answers, are read correctly or refused", () => {
+test("values that look like headers, in any order of answers, are read correctly or refused", async () => {
   const stream = fc.array(sentOf(exchangeOf(HEADER_LIKE)), { minLength: 1, maxLength: 4 });
-  fc.assert(fc.property(stream, fc.array(fc.nat(), { maxLength: 6 }), PIECES, assertNoWrongValue), RUNS);
+  await fc.assert(
+    fc.property(stream, fc.array(fc.nat(), { maxLength: 6 }), PIECES, assertNoWrongValue),
+    RUNS,
+  );
 });
 
-test("a message that has lost or gained bytes never gives a wrong value", () => {
+test("a message that has lost or gained bytes never gives a wrong value", async () => {
   const damaged = fc
     .tuple(exchangeOf(BYTE), fc.nat(), fc.integer({ min: -14, max: 14 }), fc.option(fc.nat(20)))
     .map(([one, position, change, constant]): Sent => {
@@ -58,7 +61,10 @@ test("a message that has lost or gained bytes never gives a wrong value", () => 
   const stream = fc.array(fc.oneof(damaged, sentOf(exchangeOf(BYTE))), { minLength: 1, maxLength: 4 });
   // A pause exactly where the byte count ends would make the message equal to a sound one.
   const unpaused = PIECES.map((pieces) => pieces.map(([length]): Piece => [length, false]));
-  fc.assert(fc.property(stream, fc.array(fc.nat(), { maxLength: 6 }), unpaused, assertNoWrongValue), RUNS);
+  await fc.assert(
+    fc.property(stream, fc.array(fc.nat(), { maxLength: 6 }), unpaused, assertNoWrongValue),
+    RUNS,
+  );
 });
 
 test.run();

@@ -85,14 +85,14 @@ for (const [bits, reason] of ABSENT)
     assert.equal(decodeRegister(ENERGY, wordsOfBits(bits), MSW), { kind: "absent", reason });
   });
 
-test("every float32 energy is the floor of its product, which a double holds exactly", () => {
+test("every float32 energy is the floor of its product, which a double holds exactly", async () => {
   const property = fc.property(fc.integer({ min: 0, max: 0x50000000 }), (bits) => {
     const decoded = decodeRegister(ENERGY, [bits >>> 16, bits & 0xffff], MSW);
     const view = new DataView(new ArrayBuffer(4));
     view.setUint32(0, bits);
     assert.is((decoded as { value: bigint }).value, BigInt(Math.floor(view.getFloat32(0) * WH_PER_KWH)));
   });
-  fc.assert(property, { seed: propertySeed("decode"), numRuns: 2000 });
+  await fc.assert(property, { seed: propertySeed("decode"), numRuns: 2000 });
 });
 
 test("a negative number that is not cumulative stays negative", () => {

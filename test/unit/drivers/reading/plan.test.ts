@@ -71,7 +71,7 @@ test("no registers need no read", () => {
   assert.equal(planReads(eastronSdm630, []), []);
 });
 
-test("any registers are all covered, within the limits, by as few reads as an exhaustive search finds", () => {
+test("any registers are all covered, within the limits, by as few reads as an exhaustive search finds", async () => {
   const property = fc.property(
     fc.array(fc.record({ gap: fc.nat(12), type: fc.constantFrom(...TYPES) }), { minLength: 1, maxLength: 9 }),
     fc.integer({ min: 6, max: 24 }),
@@ -86,7 +86,7 @@ test("any registers are all covered, within the limits, by as few reads as an ex
       assert.is(reads.length, fewestReads(definition, places));
     },
   );
-  fc.assert(property, { seed: propertySeed("plan"), numRuns: 500 });
+  await fc.assert(property, { seed: propertySeed("plan"), numRuns: 500 });
 });
 
 test("a register that is read alone is read once, and is never merged or taken from a longer read", () => {

@@ -108,7 +108,7 @@ test("a maker's name with an escape sequence is discarded", async () => {
 });
 
 test("whatever a device answers, the walk ends, reads within the address space, and finds models that do not overlap", async () => {
-  const property = fc.asyncProperty(fc.infiniteStream(fc.nat(0xffff)), async (words) => {
+  const property = fc.property(fc.iterator(fc.nat(0xffff)), async (words) => {
     let reads = 0;
     const chain = await walkSunspec(async ({ address, count }) => {
       reads++;

@@ -35,7 +35,7 @@ test("a whole number comes back", () => {
   assert.is(decodeWhole(place, encodeWhole(place, 4_294_967_295n, MSW), MSW), 4_294_967_295n);
 });
 
-test("what is encoded decodes to within one step of the register, in any type, scale and word order", () => {
+test("what is encoded decodes to within one step of the register, in any type, scale and word order", async () => {
   const property = fc.property(
     fc.bigInt({ min: 0n, max: 4_000_000_000n }),
     fc.constantFrom("f32", "u32", "u64", "i64"),
@@ -50,7 +50,7 @@ test("what is encoded decodes to within one step of the register, in any type, s
       assert.ok(errorMilli <= boundMilli && errorMilli >= -boundMilli, `${errorMilli}`);
     },
   );
-  fc.assert(property, { seed: propertySeed("encode"), numRuns: 1000 });
+  await fc.assert(property, { seed: propertySeed("encode"), numRuns: 1000 });
 });
 
 test.run();

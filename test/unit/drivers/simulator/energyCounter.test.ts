@@ -42,7 +42,7 @@ test("before its start nothing advances", () => {
   assert.is(at(unixMs(START_MS - 60_000)).importMilliWh, 0n);
 });
 
-test("an instant gives the same registers in whatever order instants are asked, and they never fall", () => {
+test("an instant gives the same registers in whatever order instants are asked, and they never fall", async () => {
   const property = fc.property(
     fc.integer(),
     fc.array(fc.nat(200_000), { minLength: 2, maxLength: 20 }),
@@ -58,7 +58,7 @@ test("an instant gives the same registers in whatever order instants are asked, 
         assert.ok(index === 0 || state.importMilliWh >= (alone[index - 1]?.importMilliWh ?? 0n));
     },
   );
-  fc.assert(property, { seed: propertySeed("energyCounter"), numRuns: 50 });
+  await fc.assert(property, { seed: propertySeed("energyCounter"), numRuns: 50 });
 });
 
 test("meters start with some thousand kWh in their direction, the same for the same seed", () => {

@@ -18,8 +18,8 @@ const CASES_UNTIL_FOUND = 3_000;
 const sound = suite("campaign of the market");
 
 for (const [name, run] of Object.entries(PROPERTIES)) {
-  sound(`finds nothing in ${CASES} cases of ${name}`, () => {
-    assert.is(run(seed, CASES), null);
+  sound(`finds nothing in ${CASES} cases of ${name}`, async () => {
+    assert.is(await run(seed, CASES), null);
   });
 }
 

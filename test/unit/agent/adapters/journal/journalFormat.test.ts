@@ -109,9 +109,9 @@ test("one flipped bit anywhere in acknowledged data is detected", () => {
   }
 });
 
-test("one overwritten byte in any record but the last is noticed, whatever its value", () => {
+test("one overwritten byte in any record but the last is noticed, whatever its value", async () => {
   const { file, offsets } = journalBytes("test", CAPACITY_BYTES, payloads);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: offsets.at(-2)! - 1 }), fc.nat({ max: 255 }), (position, value) => {
       fc.pre(file[position] !== value);
       const altered = Buffer.from(file);
@@ -156,9 +156,9 @@ test("a file that is too short, too long, empty or of another format is damage",
   assert.is(decodeJournal(file, "votes").damage?.reason, "header");
 });
 
-test("parsing arbitrary bytes never throws", () => {
+test("parsing arbitrary bytes never throws", async () => {
   const { file } = journalBytes("test", CAPACITY_BYTES, payloads.slice(0, 2));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.nat({ max: 600 }), (noise, position) => {
       const altered = Buffer.from(file);
       altered.set(noise, position);

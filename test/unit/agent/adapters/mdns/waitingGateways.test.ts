@@ -55,7 +55,7 @@ for (const [what, facts] of [
   });
 }
 
-test("arbitrary answers do no harm", () => {
+test("arbitrary answers do no harm", async () => {
   const data = fc.oneof(
     fc.constant(INSTANCE),
     fc.uint8Array(),
@@ -72,7 +72,7 @@ test("arbitrary answers do no harm", () => {
   const isHarmless = fc.property(fc.array(record), fc.array(record), (answers, additionals) => {
     assert.equal(gatewaysIn({ answers, additionals }, HOST).present, []);
   });
-  fc.assert(isHarmless, { seed });
+  await fc.assert(isHarmless, { seed });
 });
 
 test.run();

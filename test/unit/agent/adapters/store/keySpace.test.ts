@@ -45,9 +45,9 @@ test("the range of history entries above a height covers exactly the higher heig
   assert.is(isIn(Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER), false);
 });
 
-test("block keys sort by height, inside their range and out of any other", () => {
+test("block keys sort by height, inside their range and out of any other", async () => {
   const anyHeight = fc.maxSafeNat();
-  fc.assert(
+  await fc.assert(
     fc.property(anyHeight, anyHeight, (left, right) => {
       const keys = [blockKey(height(left)), blockKey(height(right))] as const;
       assert.is(Math.sign(Buffer.compare(...keys)), Math.sign(left - right));

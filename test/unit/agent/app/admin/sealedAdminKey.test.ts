@@ -11,7 +11,7 @@ import { CHEAP_SCRYPT } from "../../../../support/fakes/cheapScrypt.ts";
 const test = suite("sealed admin key");
 
 test("distinguishes an unrelated file, a truncated one and one of a later format", async () => {
-  const later = Buffer.from("edso-backup\n\u0004");
+  const later = Buffer.from("edso-backup\n\u0005");
   const whole = Buffer.concat([later, createHash("sha256").update(later).digest()]);
   await failsWith(() => openAdminKey(Buffer.from("a letter"), "any"), "ADMIN_KEY_FOREIGN");
   await failsWith(() => openAdminKey(whole.subarray(0, -1), "any"), "ADMIN_KEY_DAMAGED");

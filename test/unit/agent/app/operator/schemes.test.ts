@@ -1,5 +1,5 @@
 /** The official rules. The expected values follow from the text of each rule, in Wh. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -96,7 +96,7 @@ test("Spain offsets a home's import against its export first", () => {
   ]);
 });
 
-test("under every scheme, purchases equal sales and nobody trades more than its meter measured", () => {
+test("under every scheme, purchases equal sales and nobody trades more than its meter measured", async () => {
   const values = fc.array(fc.oneof(fc.constant(0), fc.nat(5e10)), { minLength: 4, maxLength: 4 });
   const parts = fc.array(fc.nat(25), { minLength: 4, maxLength: 4 });
   const sellers = fc.constantFrom<(string | null)[]>([], [null], ["a"], ["d", "b"]);
@@ -122,7 +122,7 @@ test("under every scheme, purchases equal sales and nobody trades more than its 
       assert.ok(bought.every((value, at) => Math.abs(value - part * imports[at]!) < 1.001));
     },
   );
-  fc.assert(property, { seed, numRuns: 500 });
+  await fc.assert(property, { seed, numRuns: 500 });
 });
 
 test("a file gives shares in the order of priority, or participation factors", async () => {

@@ -68,7 +68,7 @@ const WORDS = [
 
 const test = suite("config/definitionFile");
 
-test("a changed definition is refused with faults that have a place and a fix, or reads within its limits", () => {
+test("a changed definition is refused with faults that have a place and a fix, or reads within its limits", async () => {
   const value = fc.oneof(
     fc.constantFrom<unknown>(...NUMBERS, ...WORDS, null, true, [], {}, ["zero"]),
     fc.array(fc.integer({ min: 0, max: 100 }), { maxLength: 9 }),
@@ -88,7 +88,7 @@ test("a changed definition is refused with faults that have a place and a fix, o
         assert.ok(line >= 1 && column >= 1 && message !== "" && fix !== "");
     }
   });
-  fc.assert(property, { seed: propertySeed("definitionFile"), numRuns: 500 });
+  await fc.assert(property, { seed: propertySeed("definitionFile"), numRuns: 500 });
   assert.ok(accepted > 10, `only ${accepted} were accepted: the property shows too little`);
 });
 

@@ -93,7 +93,7 @@ order("drops an incumbent that is no longer a voter", () => {
   assert.equal(candidates(seating({ office: inOffice("gone") })), byHash(VOTERS, 1));
 });
 
-order("is the same for every order of the voters", () => {
+order("is the same for every order of the voters", async () => {
   const seed = propertySeed("candidates.test.ts");
   const voters = fc.uniqueArray(fc.string({ minLength: 1, maxLength: 6 }), { minLength: 1, maxLength: 12 });
   const scene = voters.chain((ids) =>
@@ -106,7 +106,7 @@ order("is the same for every order of the voters", () => {
       demoted: fc.subarray(ids),
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(scene, ({ ids, shuffled, incumbent, blocksInTerm, ballots, demoted }) => {
       const facts = {
         office: inOffice(incumbent, blocksInTerm),

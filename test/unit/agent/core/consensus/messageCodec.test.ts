@@ -144,7 +144,7 @@ codec("refuses a body beyond its bound", () => {
   assert.is(short.kind === "reject" && short.code, "MESSAGE_TOO_LONG");
 });
 
-codec("answers any bytes with a verdict, and reads only what it would write", () => {
+codec("answers any bytes with a verdict, and reads only what it would write", async () => {
   const seed = propertySeed("messageCodec.test.ts");
   const encoded = MESSAGES.map((message) => encodeMessage(message, ELECTORS));
   const altered = fc
@@ -159,7 +159,7 @@ codec("answers any bytes with a verdict, and reads only what it would write", ()
       bytes[at % Math.min(bytes.length, 120)] = byte;
       return bytes;
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 80 }), altered), (bytes) => {
       const verdict = decodeMessage(bytes, at1);
       if (verdict.kind === "accept") assert.equal(encodeMessage(verdict.value, ELECTORS), bytes);

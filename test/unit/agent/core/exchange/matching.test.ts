@@ -1,5 +1,5 @@
 /** The rules of the exchange between streets. The examples are those of docs/reference/region/exchange.md. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -189,7 +189,7 @@ test("a street is never matched with itself, and withheld or missing streets tak
   assert.equal(matchQuarterHour(0, flows, PRICES).exchanged, [[], [], []]);
 });
 
-test("each fuel is given and taken equally, and every street's file passes its check", () => {
+test("each fuel is given and taken equally, and every street's file passes its check", async () => {
   const energy = fc.oneof(fc.nat(3), fc.nat(1_000), fc.nat(2 ** 31));
   const fuels = fc.dictionary(fc.constantFrom(...PROVENANCES), energy);
   const anyFlow = fc
@@ -210,7 +210,7 @@ test("each fuel is given and taken equally, and every street's file passes its c
       assert.is(faultsOf(fileOf(flows, place), one), "");
     }
   });
-  fc.assert(property, { seed: SEED, numRuns: 300 });
+  await fc.assert(property, { seed: SEED, numRuns: 300 });
 });
 
 test("equal streets get a remaining Wh equally often, also at one time of day and among other streets", () => {

@@ -1,7 +1,7 @@
 /**
  * In every protocol version, any signed input that the rules accept leads to a block and a state that can be decoded.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { decode, encode, MAX_COINS, MAX_PRICE } from "../../../../../agent/core/codec.ts";
@@ -267,7 +267,7 @@ const DEAREST = {
   carbon: { grams: [["grid-mix", 100_000]], rate: dearest },
 } as const;
 
-test("after any series of extreme readings, catch-up readings and swaps, in any street", () => {
+test("after any series of extreme readings, catch-up readings and swaps, in any street", async () => {
   const street = fc.record({
     edition: fc.constantFrom(...EDITIONS),
     mode: fc.constantFrom(...GRID_MODES),
@@ -293,7 +293,7 @@ test("after any series of extreme readings, catch-up readings and swaps, in any 
     }
     corrections += chain.blocks.flatMap(({ block }) => block.body.late).length;
   });
-  fc.assert(readsBack, {
+  await fc.assert(readsBack, {
     seed: propertySeed("readsBack"),
     numRuns: Number(process.env.READS_BACK_RUNS ?? 100),
   });

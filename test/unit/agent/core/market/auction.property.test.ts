@@ -2,7 +2,7 @@
  * Checks every property of the auction on 20 000 random auctions, and shows that each property fails on a planted
  * fault.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type AuctionInput, type Clearing, clear } from "../../../../../agent/core/market/auction.ts";
@@ -24,7 +24,7 @@ const seed = propertySeed("auction.property");
 
 const random = suite("auction, random offers");
 
-random("holds every property in 20 000 auctions", () => {
+random("holds every property in 20 000 auctions", async () => {
   const tally = { trades: 0, none: 0, rationed: 0, leftOut: 0, wishes: 0, atBound: 0 };
   const holds = ({ input, permuted, preferences }: AuctionCase) => {
     const cleared = clear(input);
@@ -55,7 +55,7 @@ random("holds every property in 20 000 auctions", () => {
     tally.wishes += JSON.stringify(keys(trades)) === JSON.stringify(keys(pair(sold, bought))) ? 0 : 1;
     tally.atBound += price === input.bounds.floor || price === input.bounds.cap ? 1 : 0;
   };
-  fc.assert(fc.property(auctionCase(), holds), { seed, numRuns: CASES });
+  await fc.assert(fc.property(auctionCase(), holds), { seed, numRuns: CASES });
   const rare = Object.entries(tally).filter(([, count]) => count < CASES / 50);
   assert.equal(rare, [], "every kind of auction came up in at least one of fifty cases");
 });

@@ -1,7 +1,7 @@
 /**
  * Checks every property of the market on 10⁵ random intervals, and shows that each property fails on a planted fault.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -42,10 +42,10 @@ type Tally = {
 
 const random = suite("balance, random streets");
 
-random("holds every property in 100 000 streets", () => {
+random("holds every property in 100 000 streets", async () => {
   const tally: Tally = { trades: 0, unmet: 0, unsold: 0, balanced: 0, cuts: 0, orders: 0 };
   const holds = (street: MarketCase) => assert.equal(violationsOf(street, tally), []);
-  fc.assert(fc.property(marketCase(), holds), { seed, numRuns: CASES });
+  await fc.assert(fc.property(marketCase(), holds), { seed, numRuns: CASES });
   const rare = Object.entries(tally).filter(([, count]) => count < CASES / 20);
   assert.equal(rare, [], "every kind of street came up in at least one of twenty cases");
 });

@@ -1,7 +1,7 @@
 /**
  * A street that obeys its orders reaches a steady state after shortage, recovery, clouds, silence and random starts.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { CurtailmentOrder } from "../../../../../agent/core/market/curtail.ts";
@@ -116,14 +116,14 @@ const LONG_ENOUGH = 2 * 5 * 41 + 40;
 
 random(
   "becomes steady from any orders, with no unmet deficit and no order held against unsold excess",
-  () => {
+  async () => {
     const amount = fc.bigInt({ min: 0n, max: MOST_WH });
     const arbitrary = fc.record({
       desired: fc.array(amount, { minLength: 1, maxLength: 5 }),
       supply: fc.bigInt({ min: 0n, max: 3n * MOST_WH }),
       limits: fc.array(fc.tuple(amount, amount, fc.nat(1)), { maxLength: 5 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(arbitrary, ({ desired, supply, limits }) => {
         const orders = limits
           .slice(0, desired.length)
@@ -145,13 +145,13 @@ random(
   },
 );
 
-random("follows supply up and down without unmet deficit beyond two intervals of each fall", () => {
+random("follows supply up and down without unmet deficit beyond two intervals of each fall", async () => {
   const amount = fc.bigInt({ min: 0n, max: MOST_WH });
   const arbitrary = fc.record({
     desired: fc.array(amount, { minLength: 1, maxLength: 5 }),
     supplies: fc.array(fc.bigInt({ min: 0n, max: 5n * MOST_WH }), { minLength: 1, maxLength: 8 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(arbitrary, ({ desired, supplies }) => {
       const length = 10;
       const run = runStreet({

@@ -2,7 +2,7 @@
  * A grid-tied street whose generators obey reaches a steady state. This mirrors `curtail.street.test.ts`. The street
  * absorbs its consumer's demand plus what it may feed in.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { generationOrder, testMember } from "../../../../support/market/marketCases.ts";
@@ -102,39 +102,42 @@ const MOST_WH = 20n;
 /** The slowest release is one Wh per interval: five members with 41 Wh each, in two alternating runs. */
 const LONG_ENOUGH = 2 * 5 * 41 + 40;
 
-random("becomes steady from any orders, within the feed-in limit and without needless curtailment", () => {
-  const amount = fc.bigInt({ min: 0n, max: MOST_WH });
-  const arbitrary = fc.record({
-    desired: fc.array(amount, { minLength: 1, maxLength: 5 }),
-    demand: fc.bigInt({ min: 0n, max: 2n * MOST_WH }),
-    feedInLimit: amount,
-    limits: fc.array(fc.tuple(amount, amount, fc.nat(1)), { maxLength: 5 }),
-  });
-  fc.assert(
-    fc.property(arbitrary, ({ desired, demand, feedInLimit, limits }) => {
-      const orders = limits
-        .slice(0, desired.length)
-        .map(([max, more, bound], index) =>
-          generationOrder(testMember(index + 1), bound, max, max + more + 1n),
+random(
+  "becomes steady from any orders, within the feed-in limit and without needless curtailment",
+  async () => {
+    const amount = fc.bigInt({ min: 0n, max: MOST_WH });
+    const arbitrary = fc.record({
+      desired: fc.array(amount, { minLength: 1, maxLength: 5 }),
+      demand: fc.bigInt({ min: 0n, max: 2n * MOST_WH }),
+      feedInLimit: amount,
+      limits: fc.array(fc.tuple(amount, amount, fc.nat(1)), { maxLength: 5 }),
+    });
+    await fc.assert(
+      fc.property(arbitrary, ({ desired, demand, feedInLimit, limits }) => {
+        const orders = limits
+          .slice(0, desired.length)
+          .map(([max, more, bound], index) =>
+            generationOrder(testMember(index + 1), bound, max, max + more + 1n),
+          );
+        const run = runStreet({
+          intervals: LONG_ENOUGH,
+          demand: () => demand,
+          feedInLimit: () => feedInLimit,
+          desired: () => desired,
+          orders,
+        });
+        assert.equal(
+          run.flatMap(({ input, outcome }) => outcomeViolations(input, outcome)),
+          [],
         );
-      const run = runStreet({
-        intervals: LONG_ENOUGH,
-        demand: () => demand,
-        feedInLimit: () => feedInLimit,
-        desired: () => desired,
-        orders,
-      });
-      assert.equal(
-        run.flatMap(({ input, outcome }) => outcomeViolations(input, outcome)),
-        [],
-      );
-      assert.ok(isSettled(run, desired, demand + feedInLimit), "settled");
-      const hits = fedInOf(run.filter((_, k) => k % 2 === 0)).filter((fedIn) => fedIn > feedInLimit).length;
-      assert.ok(hits <= desired.length + 1, `${hits} intervals of one run above the limit`);
-    }),
-    { seed, numRuns: 150 },
-  );
-});
+        assert.ok(isSettled(run, desired, demand + feedInLimit), "settled");
+        const hits = fedInOf(run.filter((_, k) => k % 2 === 0)).filter((fedIn) => fedIn > feedInLimit).length;
+        assert.ok(hits <= desired.length + 1, `${hits} intervals of one run above the limit`);
+      }),
+      { seed, numRuns: 150 },
+    );
+  },
+);
 
 random.run();
 

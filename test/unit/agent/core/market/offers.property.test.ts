@@ -2,7 +2,7 @@
  * 20 000 random streets with bids: the outcome that an auction leads to, and who claims which fuel of it.
  * Properties of claims are shown to fail on planted faults.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
@@ -33,7 +33,7 @@ const seed = propertySeed("offers.property");
 
 const random = suite("auction, random streets with bids");
 
-random("holds every property of the market, and claims each Wh once, in 20 000 streets", () => {
+random("holds every property of the market, and claims each Wh once, in 20 000 streets", async () => {
   const tally = { trades: 0, apart: 0, fuels: 0, fedIn: 0, orders: 0 };
   const holds = (street: BidCase) => {
     const { outcome, excesses, claims } = settled(street, street.input);
@@ -51,7 +51,7 @@ random("holds every property of the market, and claims each Wh once, in 20 000 s
     tally.fedIn += claims.residuals.some((part) => part.length > 1) ? 1 : 0;
     tally.orders += outcome.orders.length > 0 ? 1 : 0;
   };
-  fc.assert(fc.property(bidCase(), holds), { seed, numRuns: CASES });
+  await fc.assert(fc.property(bidCase(), holds), { seed, numRuns: CASES });
   const rare = Object.entries(tally).filter(([, count]) => count < CASES / 50);
   assert.equal(rare, [], "every kind of street came up in at least one of fifty cases");
 });

@@ -2,7 +2,7 @@
  * From protocol version 6 on, late energy gets the result of the worst profile that its connection can carry.
  * @source docs/reference/protocol/late-energy.md, "Price"
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { policiesOver } from "../../../../../agent/core/market/runOn.ts";
@@ -120,7 +120,7 @@ test("a main meter's reversals are limited by the rating too", () => {
   assert.is(settled(hours, -20, 0, 10).amount, -(10n * 100_000n + 10n * 60_000n));
 });
 
-test("the result is no better than any profile on time, and no worse than the worst", () => {
+test("the result is no better than any profile on time, and no worse than the worst", async () => {
   const hour = fc
     .tuple(fc.integer({ min: -20, max: 60 }), fc.nat(30))
     .map(([buys, more]): Hour => [buys + more, buys]);
@@ -133,7 +133,7 @@ test("the result is no better than any profile on time, and no worse than the wo
     // Each price is rounded against the member by less than a micro-coin per kWh.
     assert.ok(lost >= 0 && lost <= drawn[1] + drawn[2], `${lost} micro-coins below the worst profile`);
   });
-  fc.assert(property, { seed, numRuns: 1_000 });
+  await fc.assert(property, { seed, numRuns: 1_000 });
 });
 
 test.run();

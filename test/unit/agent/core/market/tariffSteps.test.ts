@@ -1,5 +1,5 @@
 /** Weekly and dated prices of an interval. @source docs/reference/protocol/tariffs.md */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { utcOffsets } from "../../../../../agent/config/policy/utcOffsets.ts";
@@ -68,7 +68,7 @@ weekly("apply twice in the hour that a clock change repeats, and not in the hour
 });
 
 for (const zone of ["Europe/Vienna", "America/St_Johns", "Australia/Lord_Howe", "Africa/Casablanca"]) {
-  weekly(`follow the local time that Intl gives for ${zone} across its clock changes`, () => {
+  weekly(`follow the local time that Intl gives for ${zone} across its clock changes`, async () => {
     const clock = { weekday: "short", hour: "2-digit", minute: "2-digit", hourCycle: "h23" } as const;
     const format = new Intl.DateTimeFormat("en-GB", { timeZone: zone, ...clock });
     const localMinute = (ms: number) => {
@@ -94,7 +94,7 @@ for (const zone of ["Europe/Vienna", "America/St_Johns", "Australia/Lord_Howe", 
         assert.is(stepAt(listed!, at(interval)).trade, expected);
       }
     });
-    fc.assert(holds, { seed, numRuns: 12 });
+    await fc.assert(holds, { seed, numRuns: 12 });
   });
 }
 

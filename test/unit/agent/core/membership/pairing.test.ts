@@ -50,7 +50,7 @@ function run(
 
 const drawn = fc.tuple(bytesOf(16), bytesOf(64), bytesOf(64));
 
-test("only a peer that knows the code derives the neighbour's keys", () => {
+test("only a peer that knows the code derives the neighbour's keys", async () => {
   const isProven = fc.property(code, code, drawn, (shown, typed, random) => {
     const { founders, neighbours } = run(typed, shown, random);
     if (founders === null || neighbours === null) return assert.unreachable();
@@ -59,7 +59,7 @@ test("only a peer that knows the code derives the neighbour's keys", () => {
     const right = run(shown, shown, random);
     assert.equal(right.founders, right.neighbours);
   });
-  fc.assert(isProven, { seed, numRuns: 10 });
+  await fc.assert(isProven, { seed, numRuns: 10 });
 });
 
 test("a note hides its content, and a repeated response has other bytes", () => {
@@ -70,7 +70,7 @@ test("a note hides its content, and a repeated response has other bytes", () => 
   assert.not.ok(write().equals(write()));
 });
 
-test("a note is accepted only with its own key, kind, id and content", () => {
+test("a note is accepted only with its own key, kind, id and content", async () => {
   const isBound = fc.property(bytesOf(NOTE_KEY_BYTES), bytesOf(16), fc.uint8Array(), (key, id, content) => {
     const read = readNote(writeNote("genesis", key, id, content, randomBytes), 1_000);
     if (read.kind !== "accept") return assert.unreachable();
@@ -85,15 +85,15 @@ test("a note is accepted only with its own key, kind, id and content", () => {
     assert.is(judged({ sealed: Uint8Array.of(...note.sealed, 0) }), "reject");
     assert.is(judged({ sealed: other(note.sealed) }), "reject");
   });
-  fc.assert(isBound, { seed });
+  await fc.assert(isBound, { seed });
 });
 
-test("arbitrary bytes from an unknown peer are refused without an exception", () => {
+test("arbitrary bytes from an unknown peer are refused without an exception", async () => {
   const isRefused = fc.property(fc.uint8Array({ maxLength: 600 }), (sent) => {
     for (const read of [readHello, readFounder]) assert.is(read(sent).kind, "reject");
     assert.is(readNote(sent, 100).kind, "reject");
   });
-  fc.assert(isRefused, { seed });
+  await fc.assert(isRefused, { seed });
 });
 
 test("a first message is read as it was written, and bounded", () => {

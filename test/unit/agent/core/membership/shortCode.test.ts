@@ -51,12 +51,12 @@ test("a text of any length costs no more than a short one", () => {
   assert.is(readShortCode(`K7QM-2X9F${" ".repeat(1_000_000)}`), null);
 });
 
-test("each code is read back from how it is shown, in capitals or not", () => {
+test("each code is read back from how it is shown, in capitals or not", async () => {
   const isReadBack = fc.property(anyCode, (code) => {
     assert.is(readShortCode(showShortCode(code)), code);
     assert.is(readShortCode(showShortCode(code).toLowerCase()), code);
   });
-  fc.assert(isReadBack, { seed });
+  await fc.assert(isReadBack, { seed });
 });
 
 test("any other number of bytes makes no code", () => {

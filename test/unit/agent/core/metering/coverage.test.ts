@@ -3,7 +3,7 @@
  * random silence and every kind of late reading, and compares the result with a model that knows each interval's energy
  * to the watt-hour.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BoundaryRegisters } from "../../../../../agent/core/metering/boundaryRegisters.ts";
@@ -174,7 +174,7 @@ const anyTry = fc.record({
   shift: fc.constantFrom(0, 0, 0, 0, 7),
 });
 
-table("settles no watt-hour twice and, when every gap is filled, none too few", () => {
+table("settles no watt-hour twice and, when every gap is filled, none too few", async () => {
   const deltas = fc.array(fc.nat(9), { minLength: INTERVALS, maxLength: INTERVALS });
   let filled = 0;
   const holds = (advances: readonly number[], tries: readonly Try[]) => {
@@ -217,7 +217,7 @@ table("settles no watt-hour twice and, when every gap is filled, none too few", 
     const energy = settled.reduce((sum, { start, end }) => sum + register(end) - register(start), 0n);
     assert.is(energy, register(inOrder.at(-1)!.end) - register(inOrder[0]!.start));
   };
-  fc.assert(fc.property(deltas, fc.array(anyTry, { maxLength: 60 }), holds), { seed, numRuns: 5_000 });
+  await fc.assert(fc.property(deltas, fc.array(anyTry, { maxLength: 60 }), holds), { seed, numRuns: 5_000 });
   assert.ok(filled > 500, `${filled} runs ended without a gap`);
 });
 

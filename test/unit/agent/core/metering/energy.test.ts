@@ -1,5 +1,5 @@
 /** E_G and E_C by the roles of the meters, row by row, and a carry that is never lost. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { MeterRole } from "../../../../../agent/core/membership/enrolment.ts";
@@ -138,7 +138,7 @@ const step = fc.record({
   skew: fc.integer({ min: -60, max: 60 }),
 });
 
-random("no Wh is lost: consumption stated and carried adds up to generation − export + import", () => {
+random("no Wh is lost: consumption stated and carried adds up to generation − export + import", async () => {
   const holds = (steps: readonly { generated: number; consumed: number; skew: number }[]) => {
     let carry = wh(0n);
     let stated = 0n;
@@ -155,7 +155,7 @@ random("no Wh is lost: consumption stated and carried adds up to generation − 
       assert.is(stated + carry, exact);
     }
   };
-  fc.assert(fc.property(fc.array(step, { maxLength: 60 }), holds), { seed, numRuns: 2_000 });
+  await fc.assert(fc.property(fc.array(step, { maxLength: 60 }), holds), { seed, numRuns: 2_000 });
 });
 
 table.run();

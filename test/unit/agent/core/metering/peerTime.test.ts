@@ -1,5 +1,5 @@
 /** The time of a quorum, which Byzantine and slow voters cannot shift. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { quorum } from "../../../../../agent/core/consensus/quorum.ts";
@@ -24,7 +24,7 @@ test("is unknown when too many voters disagree", () => {
   assert.is(agreedOffset([0, 0, 0, 3_600_000], 3), 0);
 });
 
-test("lies within the honest voters' range, whatever f of n voters report", () => {
+test("lies within the honest voters' range, whatever f of n voters report", async () => {
   const street = fc.integer({ min: 3, max: 40 }).chain((n) => {
     const faulty = Math.floor((n - 1) / 3);
     const others = n - 1;
@@ -42,7 +42,7 @@ test("lies within the honest voters' range, whatever f of n voters report", () =
     if (agreed === null) return;
     assert.ok(agreed >= Math.min(...honest) && agreed <= Math.max(...honest), `${agreed}`);
   };
-  fc.assert(fc.property(street, holds), { seed, numRuns: 2_000 });
+  await fc.assert(fc.property(street, holds), { seed, numRuns: 2_000 });
 });
 
 test.run();

@@ -1,5 +1,5 @@
 /** Signed readings as bytes: round trip, bounds, size. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { type Cbor, decode, encode } from "../../../../../agent/core/codec.ts";
@@ -71,13 +71,13 @@ const plain = (signed: SignedReading): SignedReading => structuredClone(signed);
 
 const readings = suite("reading");
 
-readings("round-trips through its encoding, whatever it states", () => {
+readings("round-trips through its encoding, whatever it states", async () => {
   const holds = (signed: SignedReading) => {
     const encoded = encodeReading(signed);
     assert.ok(encoded.length <= MAX_READING_BYTES, `${encoded.length} bytes`);
     assert.equal(read(encoded), { kind: "accept", value: plain(signed) });
   };
-  fc.assert(fc.property(anyReading, holds), { seed, numRuns: 2_000 });
+  await fc.assert(fc.property(anyReading, holds), { seed, numRuns: 2_000 });
 });
 
 readings("is refused or differs with any single bit flipped, and is refused when truncated", () => {

@@ -1,5 +1,5 @@
 /** The gossip envelope holds a version, a microgrid and a message. A malformed or oversized envelope is refused. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encode } from "../../../../../agent/core/codec.ts";
@@ -100,14 +100,14 @@ wire("refuses a nesting bomb inside the message", () => {
   assert.is(codeOf("votes", encode([1, mark, new Uint8Array(500_000).fill(0x81)])), "reject BAD_SHAPE");
 });
 
-wire("never throws on arbitrary bytes, alone or inside an envelope", () => {
+wire("never throws on arbitrary bytes, alone or inside an envelope", async () => {
   const holds = (bytes: Uint8Array) => {
     for (const channel of ["readings", "transactions", "votes"] as const) {
       assert.ok(codeOf(channel, bytes).startsWith("reject "));
       assert.ok(codeOf(channel, encode([1, mark, bytes])).startsWith("reject "));
     }
   };
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 300 }), holds), { seed, numRuns: 2_000 });
+  await fc.assert(fc.property(fc.uint8Array({ maxLength: 300 }), holds), { seed, numRuns: 2_000 });
 });
 
 wire("a message with one byte changed is refused or decodes to a different message", () => {

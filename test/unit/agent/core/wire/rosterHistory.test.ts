@@ -102,12 +102,12 @@ page("refuses another microgrid and what is out of bounds", () => {
   assert.is(told(new Uint8Array(MAX_BYTES + 1)), "reject MESSAGE_TOO_LONG");
 });
 
-page("never throws on arbitrary bytes", () => {
+page("never throws on arbitrary bytes", async () => {
   const right = encodeRosterHistoryPage({ entries: [Uint8Array.of(1, 2)], hasMore: false }, roster.chainId);
   const flipped = fc
     .tuple(fc.nat(right.length - 1), fc.integer({ min: 1, max: 255 }))
     .map(([at, mask]) => right.map((byte, index) => (index === at ? byte ^ mask : byte)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 60 }), flipped), (bytes) => {
       assert.ok(told(bytes) !== undefined);
       assert.ok(readSnapshotRequest(bytes, roster).kind !== undefined);

@@ -113,13 +113,13 @@ test("stays within the assumed overhead", () => {
   assert.ok(full.length - own <= reckoned);
 });
 
-test("never throws on arbitrary bytes", () => {
+test("never throws on arbitrary bytes", async () => {
   const right = encodeSyncAnswer(ANSWER, CHAIN_ID);
   const anyBytes = fc.uint8Array({ maxLength: 200 });
   const flipped = fc
     .tuple(fc.nat(right.length - 1), fc.integer({ min: 1, max: 255 }))
     .map(([at, mask]) => right.map((byte, index) => (index === at ? byte ^ mask : byte)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(anyBytes, flipped), (bytes) => {
       assert.type(refusal(bytes), "string");
     }),

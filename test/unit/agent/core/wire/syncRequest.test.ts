@@ -184,13 +184,13 @@ test("is cut to its newest entries, and fits the limit for 200 members with ever
   assert.equal(read.value.late, full.late);
 });
 
-test("never throws on arbitrary bytes", () => {
+test("never throws on arbitrary bytes", async () => {
   const right = encodeSyncRequest(SUMMARY, roster);
   const anyBytes = fc.uint8Array({ maxLength: 200 });
   const flipped = fc
     .tuple(fc.nat(right.length - 1), fc.integer({ min: 1, max: 255 }))
     .map(([at, mask]) => right.map((byte, index) => (index === at ? byte ^ mask : byte)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(anyBytes, flipped), (bytes) => {
       assert.type(refusal(bytes), "string");
     }),

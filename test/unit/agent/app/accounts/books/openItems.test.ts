@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill } from "../../../../../../agent/api/printed/bills.ts";
@@ -77,7 +77,7 @@ test("a payment or a payout that is reversed and recorded again leaves the amoun
   }
 });
 
-test("the open items add up to the balance, and what is collected equals what the bill asks for", () => {
+test("the open items add up to the balance, and what is collected equals what the bill asks for", async () => {
   const since = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 1, max: 30 })), { maxLength: 4 });
   const property = fc.property(fc.integer({ min: -30, max: 30 }), since, (dueCents, drawn) => {
     const movements = drawn.map(([isIn, cents]) =>
@@ -110,7 +110,7 @@ test("the open items add up to the balance, and what is collected equals what th
     assert.ok(openSum(items) === dueCents + centsIn(paymentsSince));
     assert.ok(billedCents === openCents({ dueCents, paymentsSince }));
   });
-  fc.assert(property, { seed: propertySeed("open items"), numRuns: 2_000 });
+  await fc.assert(property, { seed: propertySeed("open items"), numRuns: 2_000 });
 });
 
 test("bills that were paid in a former currency leave no cent open in the new one", () => {

@@ -1,5 +1,5 @@
 /** The encoding of blocks, and the root that commits to every fact in their body. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encode } from "../../../../../../agent/core/codec.ts";
@@ -62,7 +62,7 @@ const did: fc.Arbitrary<Did> = fc.oneof(
 );
 const street = fc.record({ dep1: did, dep2: did, dep3: did, dep4: did });
 
-blocks("round-trips with random intervals, within the size bound that a DSO assumes", () => {
+blocks("round-trips with random intervals, within the size bound that a DSO assumes", async () => {
   const holds = (intervals: readonly Record<string, Did>[], isTied: boolean) => {
     const chain = new ChainBuilder(isTied ? tied : islanded);
     const { block } = chain.assemble(intervals);
@@ -71,7 +71,7 @@ blocks("round-trips with random intervals, within the size bound that a DSO assu
     const bound = block.body.intervals.reduce((sum, settled) => sum + intervalBytesAtMost(settled), empty);
     assert.ok(encodeBlock(block).length <= bound);
   };
-  fc.assert(fc.property(fc.array(street, { minLength: 1, maxLength: 3 }), fc.boolean(), holds), {
+  await fc.assert(fc.property(fc.array(street, { minLength: 1, maxLength: 3 }), fc.boolean(), holds), {
     seed,
     numRuns: 60,
   });
@@ -246,13 +246,13 @@ for (const [name, block] of Object.entries(OUT_OF_BOUNDS)) {
   reading(`refuses ${name}`, () => assert.is(codeOf(encodeBlock(block)), "BAD_SHAPE"));
 }
 
-reading("never throws on arbitrary bytes", () => {
+reading("never throws on arbitrary bytes", async () => {
   const encoded = encodeBlock({ header, body });
   const holds = (at: number, byte: number, cut: number) => {
     codeOf(encoded.with(at % encoded.length, byte));
     codeOf(encoded.subarray(0, cut % encoded.length));
   };
-  fc.assert(fc.property(fc.nat(), fc.nat(255), fc.nat(), holds), { seed, numRuns: 2_000 });
+  await fc.assert(fc.property(fc.nat(), fc.nat(255), fc.nat(), holds), { seed, numRuns: 2_000 });
   assert.is(hashOf(encoded).length, 64);
 });
 

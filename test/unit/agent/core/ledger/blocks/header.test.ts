@@ -41,12 +41,12 @@ test("bytes that are not a header are refused", () => {
   assert.is(codeOf(encode([[1, 2, 3], []])), "BAD_SHAPE");
 });
 
-test("never throws on arbitrary bytes", () => {
+test("never throws on arbitrary bytes", async () => {
   const right = encodeBlock(good);
   const flipped = fc
     .tuple(fc.nat(300), fc.integer({ min: 1, max: 255 }))
     .map(([at, mask]) => right.map((byte, index) => (index === at ? byte ^ mask : byte)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 60 }), flipped), (bytes) => {
       assert.type(codeOf(bytes), "string");
     }),

@@ -1,7 +1,7 @@
 /**
  * Stored chains: a chain that was built verifies, and fails to verify when any byte of a block or certificate changes.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { quorum } from "../../../../../../agent/core/consensus/quorum.ts";
@@ -132,7 +132,7 @@ const day = fc.array(
   { minLength: 1, maxLength: 4 },
 );
 
-verified("a chain of random streets recomputes, sells what is bought, and forgets no energy", () => {
+verified("a chain of random streets recomputes, sells what is bought, and forgets no energy", async () => {
   const holds = (
     heights: readonly { intervals: readonly Record<string, Did>[]; round: number }[],
     isTied: boolean,
@@ -148,7 +148,7 @@ verified("a chain of random streets recomputes, sells what is bought, and forget
       sum((one) => one.bought),
     );
   };
-  fc.assert(fc.property(day, fc.boolean(), holds), { seed, numRuns: 25 });
+  await fc.assert(fc.property(day, fc.boolean(), holds), { seed, numRuns: 25 });
 });
 
 const altered = suite("chain, altered");
@@ -208,14 +208,14 @@ altered("is refused in another microgrid", () => {
   assert.is(codeOf(elsewhere, genesisState(elsewhere), chain.entries[0]!), "BLOCK_WRONG_CHAIN");
 });
 
-altered("is refused with any bytes in place of a block, without a throw", () => {
+altered("is refused with any bytes in place of a block, without a throw", async () => {
   const context = testContext(1);
   const state = genesisState(context);
   const holds = (block: Uint8Array, certificate: Uint8Array) => {
     const entry = { height: height(1), blockHash: hashOf(block), block, certificate };
     assert.is.not(codeOf(context, state, entry), "accept");
   };
-  fc.assert(fc.property(fc.uint8Array(), fc.uint8Array(), holds), { seed, numRuns: 1_000 });
+  await fc.assert(fc.property(fc.uint8Array(), fc.uint8Array(), holds), { seed, numRuns: 1_000 });
 });
 
 verified.run();

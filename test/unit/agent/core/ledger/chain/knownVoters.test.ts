@@ -384,11 +384,11 @@ test("the history starts again at an epoch boundary, with the roster of the reco
   assert.is(along(trail.slice(0, 1)), "BLOCK_WRONG_CHAIN", "nor is an entry of the new epoch one of the old");
 });
 
-test("never throws on arbitrary bytes", () => {
+test("never throws on arbitrary bytes", async () => {
   const flipped = fc
     .tuple(fc.nat(first.length - 1), fc.integer({ min: 1, max: 255 }))
     .map(([at, mask]) => first.map((byte, index) => (index === at ? byte ^ mask : byte)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 100 }), flipped), (bytes) => {
       assert.type(votersAfterEntry(context, start, bytes).kind, "string");
     }),

@@ -2,7 +2,7 @@
  * Protocol version 3, worked out from the specification. 11 kW carry 2,750 Wh in a quarter of an hour. The supplier
  * charges 320 µcoin a Wh with carbon, and pays 80.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeBlock, readBlock } from "../../../../../../agent/core/ledger/blocks/block.ts";
@@ -157,7 +157,7 @@ test("being late never pays while own use is no less than at one end, at prices 
     fc.record({ supplierSells: price, supplierBuys: price }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.nat(500), fc.array(step, { minLength: 3, maxLength: 6 }), async (base, steps) => {
+    fc.property(fc.nat(500), fc.array(step, { minLength: 3, maxLength: 6 }), async (base, steps) => {
       const terms = under({ prices: steps.map(([, , prices], index) => testStep(at(index), prices)) });
       const flows = [[base, base], ...steps.map(([made, used]) => [base + made, base + used])];
       return (await afterOutage(SOLAR, flows, terms)) <= (await afterOutage(SOLAR, flows, terms, false));

@@ -1,5 +1,5 @@
 /** Money along a chain of blocks: who may buy, what a price change affects, and that no money is created or lost. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeBlock, readBlock } from "../../../../../../agent/core/ledger/blocks/block.ts";
@@ -200,7 +200,7 @@ const anyPrice = fc.bigInt({ min: 50_000n, max: 400_000n });
 
 money(
   "equals what was issued in every state of random streets, and every block recomputes identically",
-  () => {
+  async () => {
     const street = fc.record({
       mode: fc.constantFrom("islanded", "grid-tied"),
       limit: fc.constantFrom(0n, 100_000n, 400_000n, 10n ** 12n),
@@ -270,7 +270,7 @@ money(
           ineligible += settlement?.ineligible.length ?? 0;
       }
     };
-    fc.assert(fc.property(street, holds), { seed, numRuns: 60 });
+    await fc.assert(fc.property(street, holds), { seed, numRuns: 60 });
     assert.ok(ineligible > 0, "nobody was ever ineligible");
   },
 );

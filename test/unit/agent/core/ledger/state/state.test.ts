@@ -1,5 +1,5 @@
 /** The ledger state has one encoding and one root, and every field changes both. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encode, MAX_COINS, MAX_PRICE } from "../../../../../../agent/core/codec.ts";
@@ -453,13 +453,13 @@ const anyState: fc.Arbitrary<LedgerState> = plainRecord({
   absences: fc.array(fc.tuple(member, fc.maxSafeNat()), { maxLength: 5 }).map(sortedMap),
 });
 
-states("round-trips through its encoding", () => {
+states("round-trips through its encoding", async () => {
   const holds = (state: LedgerState) => {
     const read = readState(encodeState(state));
     assert.equal(read, { kind: "accept", value: state });
     assert.ok(read.kind === "accept" && stateRoot(read.value) === stateRoot(state));
   };
-  fc.assert(fc.property(anyState, holds), { seed, numRuns: 1_000 });
+  await fc.assert(fc.property(anyState, holds), { seed, numRuns: 1_000 });
 });
 
 states("the state of 200 members with every gap open is less than half the limit", () => {

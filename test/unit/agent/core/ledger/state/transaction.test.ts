@@ -149,12 +149,12 @@ test("is ordered in a block by signer, the GridAdmin first, and then by sequence
   assert.equal([...ordered].reverse().sort(transactionOrder), ordered);
 });
 
-test("never throws on arbitrary bytes", () => {
+test("never throws on arbitrary bytes", async () => {
   const right = encodeTransaction({ transaction: ballot, signature });
   const flipped = fc
     .tuple(fc.nat(right.length - 1), fc.integer({ min: 1, max: 255 }))
     .map(([at, mask]) => right.map((byte, index) => (index === at ? byte ^ mask : byte)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 200 }), flipped), (bytes) => {
       assert.type(codeOf(bytes), "string");
     }),

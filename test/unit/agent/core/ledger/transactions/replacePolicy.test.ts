@@ -1,5 +1,5 @@
 /** Policies with a tariff, and policies that replace others. @source docs/reference/protocol/tariffs.md */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { genesisState } from "../../../../../../agent/core/ledger/state/context.ts";
@@ -80,7 +80,7 @@ replaced("is kept for late energy until its last interval can no longer be corre
   assert.equal(versionsOf(stillDeployed(policies, at(FIRST + 10), true)), [2]);
 });
 
-replaced("never returns, whichever policies have left the state since", () => {
+replaced("never returns, whichever policies have left the state since", async () => {
   const period = fc.tuple(fc.integer({ min: 2, max: 20 }), fc.integer({ min: 1, max: 20 }));
   const holds = fc.property(fc.array(period, { maxLength: 8 }), fc.nat(30), (drawn, oldest) => {
     const periods = drawn.map(([from, length]) => [from, from + length] as const);
@@ -101,7 +101,7 @@ replaced("never returns, whichever policies have left the state since", () => {
         owners.slice(0, k + 1).findLast((owner) => owner !== undefined),
       );
   });
-  fc.assert(holds, { seed: propertySeed("replacePolicy.test.ts"), numRuns: 300 });
+  await fc.assert(holds, { seed: propertySeed("replacePolicy.test.ts"), numRuns: 300 });
 });
 
 replaced("loses the price steps after its new end", () => {
