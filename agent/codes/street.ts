@@ -50,7 +50,7 @@ export const STREET = {
   ENROLMENT_REFUSED: { exit: 65, what: "an enrolment was rejected", next: ENROL_AGAIN },
   ENROLMENT_ROLES: { what: "an enrolment has an invalid combination of meter roles", next: ENROL_AGAIN },
   EPOCH_LEFT: { exit: 78, what: "the genesis belongs to an epoch that this gateway has already left", next: "use the GridAdmin's latest genesis" },
-  EPOCH_OTHER_GENESIS: { exit: 78, what: "this gateway entered the epoch with a different genesis", next: "use that genesis again; if the GridAdmin has signed two, only another recovery can reunite the street" },
+  EPOCH_OTHER_GENESIS: { exit: 78, what: "this gateway has entered or accepted a different genesis for this epoch", next: "use that genesis again; if the GridAdmin has signed two, only another recovery can reunite the street" },
   GENESIS_CONTRACT_MISSING: { what: "a rule set is missing from the genesis", next: GENESIS_AGAIN },
   GENESIS_CONTRACT_UNKNOWN: { what: "the genesis uses a rule set from a newer release", next: UPDATE },
   GENESIS_DUPLICATE: { what: "two members have the same name, key or meter", next: ENROL_AGAIN },

@@ -25,6 +25,7 @@ import { statementFiles } from "../adapters/store/statementFiles.ts";
 import { updateReport } from "../adapters/systemd/updateReport.ts";
 import { addressFile } from "../adapters/transport/addressFile.ts";
 import type { LedgerReader } from "../app/dependencies.ts";
+import { refuseOtherRecovery } from "../app/recovery/knownRecovery.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { changeFile } from "../config/stored/changeFile.ts";
 import { mismatchReportsFile } from "../config/stored/mismatchReportsFile.ts";
@@ -86,6 +87,7 @@ export async function openDisk(
   closers.push(() => store.close());
   const voteJournal = await voteJournalAtStart(voteJournalIn(dataDirectory));
   closers.push(() => voteJournal.close());
+  refuseOtherRecovery({ dataDirectory, context: start.context }, voteJournal.epoch());
   const outboxPath = join(dataDirectory, "outbox.journal");
   const damagedLedgers = openDamagedLedgers(ledgerDirectory(dataDirectory), isProved);
   const released = await readLastRelease(outboxPath);

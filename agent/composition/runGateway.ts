@@ -19,6 +19,7 @@ import { createTransport } from "../adapters/transport/libp2pTransport.ts";
 import { GatewayVisitorAccess } from "../adapters/transport/visits/gatewayVisitorAccess.ts";
 import { adoptWaiting } from "../app/admin/adoptWaiting.ts";
 import { readInviter } from "../app/founding/invitations/invitationFiles.ts";
+import { forgetRecovery, refuseSecondReport } from "../app/recovery/knownRecovery.ts";
 import { RecoveryHosts } from "../app/recovery/recoveryHosts.ts";
 import type { AgentSettings } from "../app/settings/agentSettings.ts";
 import type { RenouncedEpoch, RunningAgent } from "../cli/shared/dependencies.ts";
@@ -31,6 +32,7 @@ import { leastKeptDaysIn } from "../config/stored/leastKeptDays.ts";
 import { surplusConsentFile } from "../config/stored/surplusConsentFile.ts";
 import { waitingHandoverFile } from "../config/stored/waitingHandoverFile.ts";
 import { NONCE_BYTES } from "../core/ledger/state/transaction.ts";
+import { memberIdOf } from "../core/membership/address.ts";
 import { listenerSecretOf, streetSecretOf } from "../core/membership/meetingSecrets.ts";
 import { gatewaysOf } from "../core/membership/roster.ts";
 import { writeStartNote } from "../files/startNote.ts";
@@ -299,16 +301,20 @@ function networkOf(
  * Renounces the current epoch. It opens the same files as a start does, so that all counts of starts stay
  * consistent, but it does not join the network.
  */
-export async function renounceEpoch(config: Config): Promise<RenouncedEpoch> {
+export async function renounceEpoch(config: Config, isForced = false): Promise<RenouncedEpoch> {
   await refuseNewerDisk(config.dataDirectory);
   const closers: Closers = [];
   const signer = openSigner((await loadKeys(join(config.dataDirectory, "keys"))).ledger);
   const context = await readOwnStreet(config, verifier.verify);
+  const gateway = { dataDirectory: config.dataDirectory, context };
+  if (!isForced) refuseSecondReport(gateway, memberIdOf(signer.publicKey));
+
   // Logs go to stderr, because stdout is for the command's output.
   const logger = openLogger({ level: "warn", write: (line) => void process.stderr.write(line) });
   const start = { context, logger, setAside: 0 };
   const renounced = async () => {
     const disk = await openDisk(config, closers, start);
+    if (isForced) await forgetRecovery(gateway);
     const { state, ...report } = await renounce({ ...start, signer, ...disk });
     const { describeWaiting } = await import("../app/admin/readQueue.ts");
     return {

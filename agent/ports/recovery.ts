@@ -21,7 +21,7 @@ export type RecoveryNotes = {
   /** The id of the request that the household has confirmed. */
   readonly confirmed: Hash | null;
   readonly report: BoundReport | null;
-  /** The recovery that this gateway has seen but not installed. */
+  /** The recovery that this gateway has accepted. */
   readonly recovered: SignedRecovery | null;
 };
 

@@ -1,11 +1,13 @@
 /** A street of four real gateways loses two, and recovers in Chromium although its processes are killed at each step. */
 
-import { readFile, writeFile } from "node:fs/promises";
+import { execFileSync } from "node:child_process";
+import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { loadKeys } from "../../agent/adapters/signer/keyFiles.ts";
 import { sealAdminKey } from "../../agent/app/admin/sealedAdminKey.ts";
 import { en } from "../../agent/ui/admin/texts/en.ts";
+import { en as enSpare } from "../../agent/ui/adminKey/spareTexts.ts";
 import { enProblems } from "../../agent/ui/home/texts/enProblems.ts";
 import { en as enSetup } from "../../agent/ui/texts/en.ts";
 import { startPage } from "../support/browser/adminTour.ts";
@@ -19,10 +21,12 @@ import { agentAt, passBoundary, stepDuring, untilAnswering } from "../support/pr
 import { withSteppedStreet } from "../support/processes/steppedStreet.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 import { PASSWORD } from "../support/web/accessWorld.ts";
+import { spareKeyOf } from "../support/web/spareWords.ts";
 
 const HOMES = ["oak-1", "oak-2", "oak-3", "oak-4"];
 const [ADMIN, NEIGHBOUR, LOST, KEPT] = HOMES;
 const PASSPHRASE = "copper lantern meadow river";
+const SPARE = spareKeyOf("spare");
 const t = en.recovery;
 
 /** Gives a test the steps of the story, on a street whose last two gateways have just been lost. */
@@ -36,7 +40,9 @@ function withLostQuorum(use) {
       await sealAdminKey(await loadKeys(street.path("admin")), PASSPHRASE, CHEAP_SCRYPT),
     );
     await Promise.all(HOMES.map((name) => street.start(name)));
-    for (let block = 0; block < 3; block++) await street.nextBlock();
+    await street.nextBlock();
+    await street.run(`admin successor ${SPARE.publicKey} --admin-keys ~/admin --data ~/${ADMIN}`);
+    for (let block = 0; block < 2; block++) await street.nextBlock();
 
     for (const name of [LOST, KEPT]) await street.end(name, "SIGKILL");
     await street.until(ADMIN, async (agent) => (await agent.status()).voters.connected === 2);
@@ -132,11 +138,13 @@ test("two of four gateways recover their street, and neither kills nor the lost 
     await reaches(ADMIN, "signable");
     await kill(ADMIN);
 
-    // Two tabs review the same recovery. The gateway is killed after the first has signed, before anybody has it.
+    // Two tabs review the same recovery. The first signs with the spare key, and the gateway is killed before anybody has it.
     const second = await open(ADMIN, "admin/recovery");
     for (const tab of [admin, second]) await tab.press(t.steps.complete);
     await shows(second, t.reviews.complete);
     await giveAdminKey(second, key);
+    await admin.page.getByLabel(enSpare.signs).check();
+    await admin.page.getByLabel(enSpare.words).fill(SPARE.words);
     await street.end(NEIGHBOUR, "SIGKILL");
     const installed = street.running[0].logged("recovery.installed");
     await admin.press(enSetup.change.sign);
@@ -194,6 +202,28 @@ test("two of four gateways recover their street, and neither kills nor the lost 
       assert.equal(await readFile(street.path(home, "genesis.cbor")), genesis);
       assert.match(await street.run(`ledger verify --data ~/${home}`), "ledger is valid");
     }
+    await refusesSecondRecovery(street);
   }));
+
+/** Somebody tries with commands to continue the former epoch on the gateway that was declared lost. */
+async function refusesSecondRecovery(street): Promise<void> {
+  const renounce = `recover renounce --data ~/${LOST} --out ~/report`;
+  assert.match(await street.run(renounce, 65), "RECOVERY_SECOND");
+  const notes = await readFile(street.path(LOST, "recovery.cbor"));
+  await street.run(`${renounce} --force`);
+  const exported = ["ledger", "export", "--format", "cbor", "--data", street.path(LOST)];
+  await writeFile(street.path("blocks"), execFileSync(process.execPath, [street.program, ...exported]));
+
+  // The gateway on which the browser signed has a record, and another computer has none.
+  const recover = `admin recover ~/report --blocks ~/blocks --admin-keys ~/admin --force --out ~/second.cbor`;
+  await copyFile(street.path("genesis.cbor"), street.path(ADMIN, "former.cbor"));
+  assert.match(await street.run(`${recover} --genesis ~/${ADMIN}/former.cbor`, 65), "RECOVERY_SECOND");
+  await street.run(`${recover} --genesis ~/genesis.cbor`);
+
+  // The gateway has learnt of the first recovery again since it reported.
+  await writeFile(street.path(LOST, "recovery.cbor"), notes);
+  await copyFile(street.path("second.cbor"), street.path(LOST, "genesis.cbor"));
+  assert.match(await street.run(`start --data ~/${LOST}`, 78), "EPOCH_OTHER_GENESIS");
+}
 
 if (hasPrograms("a lost quorum in the browser", "chromium")) test.run();

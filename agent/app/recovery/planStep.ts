@@ -27,6 +27,7 @@ import type { Identity } from "../../ports/signer.ts";
 import { ledgerOf } from "../admin/signingStreet.ts";
 import { AppError } from "../failures/appError.ts";
 import { headState } from "../ledger/reader/states.ts";
+import { type RecoveryRecords, refuseSecondRecovery } from "./signedRecoveries.ts";
 import { planNextEpoch, signNextEpoch, successionOf } from "./signRecovery.ts";
 
 type RequestStep = {
@@ -58,6 +59,7 @@ export type RecoveringGateway = {
   readonly context: LedgerContext;
   /** The genesis file from which `context` was made. */
   readonly file: GenesisFile;
+  readonly records: RecoveryRecords;
 };
 
 type Street = RecoveringGateway & { readonly progress: RecoveryProgress; readonly chain: ReportedChain };
@@ -77,6 +79,7 @@ export async function planStep(gateway: RecoveringGateway, step: RecoveryStep): 
   const street = { ...gateway, progress, chain: { context, state, hashAt: () => null } };
   switch (step.kind) {
     case "request":
+      await refuseSecondRecovery(gateway.records, newestEpoch(context).chainId);
       return planRequest(street, step);
     case "withdraw":
       return planWithdrawal(street);
@@ -147,7 +150,7 @@ function planSigning(
 }
 
 async function planCompletion(street: Street): Promise<PlannedStep> {
-  const { agent, file, progress } = street;
+  const { agent, file, records, progress } = street;
   const { self, stage, coordinator, homes } = progress;
   if (stage !== "signable") throw new AppError("RECOVERY_OUTDATED");
   if (coordinator !== self) throw new AppError("RECOVERY_ELSEWHERE", { gateway: coordinator });
@@ -167,12 +170,11 @@ async function planCompletion(street: Street): Promise<PlannedStep> {
     .map(({ name }) => name);
 
   const plan = planNextEpoch({ chain, reports, lost });
+  const publish = (encoded: Uint8Array) =>
+    agent.submitRecovery(encodeDocument({ kind: "genesis", file: encoded }));
   return {
     review: { ...NOBODY, hash: recoveryHash(plan.recovery), lost, refused, late },
-    commit: async (admin) => {
-      const { encoded } = await signNextEpoch(file, chain, plan, admin);
-      return agent.submitRecovery(encodeDocument({ kind: "genesis", file: encoded }));
-    },
+    commit: async (admin) => (await signNextEpoch(file, chain, plan, { admin, records, publish })).published,
   };
 }
 

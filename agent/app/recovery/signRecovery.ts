@@ -13,6 +13,7 @@ import type { SuccessionStatement } from "../../core/membership/successionStatem
 import type { Identity } from "../../ports/signer.ts";
 import { AppError } from "../failures/appError.ts";
 import { tooFewAdvice } from "./advice.ts";
+import { publishOnce, type RecoveryRecords } from "./signedRecoveries.ts";
 
 /** What a recovery is made from. `lost` has names or addresses. */
 export type RecoveryInput = {
@@ -24,11 +25,18 @@ export type RecoveryInput = {
   readonly isForced?: boolean;
 };
 
+export type Signing<Result> = {
+  readonly admin: Identity;
+  readonly records: RecoveryRecords;
+  /** Hands the encoded genesis file of the new epoch to the user or the agent. */
+  publish(encoded: Uint8Array): Promise<Result>;
+};
+
 /** A signed recovery, with the genesis file of its epoch. */
-export type SignedEpoch = {
+export type SignedEpoch<Result> = {
   readonly plan: RecoveryPlan;
   readonly next: GenesisFile;
-  readonly encoded: Uint8Array;
+  readonly published: Result;
 };
 
 /**
@@ -78,17 +86,17 @@ export function planNextEpoch(input: RecoveryInput): RecoveryPlan {
 }
 
 /**
- * Signs a plan, and checks the result as a gateway will.
+ * Signs a plan, checks the result as a gateway will, and publishes it unless the epoch has another recovery.
  *
  * @param file the genesis file of the epoch that ends
- * @throws AppError `RECOVERY_NOT_ADMIN`, `RECOVERY_REFUSED`
+ * @throws AppError `RECOVERY_NOT_ADMIN`, `RECOVERY_REFUSED`; the errors of {@link publishOnce}
  */
-export async function signNextEpoch(
+export async function signNextEpoch<Result>(
   file: GenesisFile,
   chain: ReportedChain,
   plan: RecoveryPlan,
-  admin: Identity,
-): Promise<SignedEpoch> {
+  { admin, records, publish }: Signing<Result>,
+): Promise<SignedEpoch<Result>> {
   const recovery = { ...plan.recovery, line: successionOf(chain, admin) };
   const signed = { recovery, signature: await admin.sign(recoverySignBytes(recovery)) };
   const next = { genesis: file.genesis, recoveries: [...file.recoveries, signed], adopted: plan.adopted };
@@ -96,7 +104,9 @@ export async function signNextEpoch(
   const encoded = encodeGenesisFile(next);
   const validated = openGenesisFile(encoded, chain.context.voters.verify);
   if (validated.kind !== "accept") throw refused(`${validated.code} ${validated.detail ?? ""}`);
-  return { plan: { ...plan, recovery }, next, encoded };
+
+  const published = await publishOnce(records, recovery, () => publish(encoded));
+  return { plan: { ...plan, recovery }, next, published };
 }
 
 function refused(why: string): AppError {

@@ -4,9 +4,11 @@
  */
 
 import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { Command, Option } from "commander";
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { unsettledWarnings } from "../../app/recovery/advice.ts";
+import type { RecoveryRecords } from "../../app/recovery/signedRecoveries.ts";
 import { planNextEpoch, signNextEpoch, successionOf } from "../../app/recovery/signRecovery.ts";
 import { readGenesisLayers } from "../../config/stored/genesisFile.ts";
 import { quorum } from "../../core/consensus/quorum.ts";
@@ -51,6 +53,7 @@ type RecoverFlags = AdminKeyFlags & {
   readonly successor?: string;
   readonly words?: boolean;
   readonly force?: boolean;
+  readonly replace?: readonly string[];
   readonly json?: boolean;
 };
 
@@ -92,6 +95,7 @@ export function recoverCommand(dependencies: CliDependencies): Command {
       ]),
     )
     .option("--force", "sign even if blocks may be lost; the genesis records this")
+    .option("--replace <id>", "with --force, sign although this recovery was signed before", collect)
     .option("--json", "print the result as JSON")
     .action((paths: readonly string[], flags: RecoverFlags) => recover(paths, flags, dependencies));
 }
@@ -147,12 +151,7 @@ async function recover(
   flags: RecoverFlags,
   dependencies: CliDependencies,
 ): Promise<void> {
-  if (paths.length === 0 && (flags.successor === undefined || flags.blocks === undefined))
-    throw usageError(
-      "missing required argument 'reports'",
-      "list the report files; if no voter is left, use --successor and --blocks",
-    );
-  if (existsSync(flags.out)) throw new AppError("CLI_FILE_EXISTS", { path: flags.out });
+  checkArguments(paths, flags);
   const { terminal } = dependencies;
   const file = await readGenesisLayers(flags.genesis, dependencies.verify);
   const { identity: admin, place } = await signerOf(flags, dependencies);
@@ -176,14 +175,38 @@ async function recover(
     successor,
     isForced: flags.force === true,
   });
-  const { plan, next, encoded } = await signNextEpoch(file, chain, planned, admin);
-  await writeNewFile(flags.out, encoded);
+  const { plan, next } = await signNextEpoch(file, chain, planned, {
+    admin,
+    records: recordsOf(flags, place, dependencies),
+    publish: (encoded) => writeNewFile(flags.out, encoded),
+  });
 
   const { recovery } = plan;
   const context = chainContext(next, dependencies.verify);
   const result = { plan, context, file: flags.out, nameOf: namesOf(chain, recovery) };
   for (const text of unsettledWarnings(chain, recovery.lost)) terminal.error(`edso: warning: ${text}\n`);
   terminal.out(flags.json === true ? recoveryJson(result) : wrapped(recoveryText(result), terminal.columns));
+}
+
+function checkArguments(paths: readonly string[], flags: RecoverFlags): void {
+  if (paths.length === 0 && (flags.successor === undefined || flags.blocks === undefined))
+    throw usageError(
+      "missing required argument 'reports'",
+      "list the report files; if no voter is left, use --successor and --blocks",
+    );
+  if (flags.replace !== undefined && flags.force !== true)
+    throw usageError(
+      "--replace can split the street in two",
+      "add --force if no gateway will ever run that recovery",
+    );
+  if (existsSync(flags.out)) throw new AppError("CLI_FILE_EXISTS", { path: flags.out });
+}
+
+/** A site's recovery always needs `--force`, so that flag alone replaces no earlier recovery. */
+function recordsOf(flags: RecoverFlags, key: string | undefined, { env }: CliDependencies): RecoveryRecords {
+  const state = env.XDG_STATE_HOME || env.LOCALAPPDATA || (env.HOME && join(env.HOME, ".local", "state"));
+  const directories = [dirname(flags.genesis), key && dirname(key), state && join(state, "edso")];
+  return { directories: directories.flatMap((one) => one || []), replaces: flags.replace ?? [] };
 }
 
 async function signerOf(

@@ -17,13 +17,14 @@ import { writeNewFile } from "../shared/terminal/files.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { aloneCommand } from "./alone.ts";
 
-type Flags = GatewayFlags & { readonly out: string; readonly json?: boolean };
+type Flags = GatewayFlags & { readonly out: string; readonly force?: boolean; readonly json?: boolean };
 
 export function renounceCommand(dependencies: MeterDependencies): Command {
   const recover = new Command();
   withGateway(recover.command("renounce"))
     .description("leave this epoch and write a report; stop the agent first")
     .requiredOption("--out <file>", "report file to write, for the GridAdmin")
+    .option("--force", "report even if another recovery of this epoch was or may have been signed")
     .option("--json", "print the result as JSON")
     .action((flags: Flags) => renounce(flags, dependencies));
   return recover.addCommand(aloneCommand(dependencies));
@@ -32,7 +33,7 @@ export function renounceCommand(dependencies: MeterDependencies): Command {
 async function renounce(flags: Flags, dependencies: MeterDependencies): Promise<void> {
   const config = configOf(flags, dependencies);
   if (existsSync(flags.out)) throw new AppError("CLI_FILE_EXISTS", { path: flags.out });
-  const renounced = await dependencies.renounceEpoch(config);
+  const renounced = await dependencies.renounceEpoch(config, flags.force === true);
   await writeNewFile(flags.out, enclose(encodeReport(renounced.signed), renounced.enclosure ?? null));
   printReport(renounced, flags, dependencies);
 }

@@ -184,9 +184,10 @@ export interface BaseDependencies extends GatewayAccess {
   /**
    * Makes the gateway stop voting in this epoch, and returns its recovery report.
    *
-   * @throws StoreError `STORE_LOCKED` while the agent runs, and the errors of starting the agent
+   * @throws StoreError `STORE_LOCKED` while the agent runs, and the errors of starting the agent; AppError
+   *   `RECOVERY_SECOND` or `RECOVERY_ELSEWHERE` unless it is forced
    */
-  renounceEpoch(config: Config): Promise<RenouncedEpoch>;
+  renounceEpoch(config: Config, isForced: boolean): Promise<RenouncedEpoch>;
   /** Generates a gateway's keys in `directory`, which is usually `<dataDirectory>/keys`. */
   createKeys(directory: string): Promise<unknown>;
   /**

@@ -290,6 +290,8 @@ export class RequestedRecovery implements RecoveryApi {
     const valid = await validateGenesis(this.#modules, offered.file);
     if (valid.kind !== "accept") return valid;
 
+    // The next start refuses any other genesis that somebody puts in this one's place.
+    await this.#keep({ recovered: offered });
     await recoveryHost.install(offered.file);
     this.#next = offered;
     this.#isInstalled = true;

@@ -32,7 +32,8 @@ export async function planRecoveryStep(modules: PageModules, step: RecoveryStep)
 
   const file = read.value;
   await readDirectory(dataDirectory, file.genesis.body);
-  return planStep({ agent: admin.agent(), context: chainContext(file, recovery.verify), file }, step);
+  const context = chainContext(file, recovery.verify);
+  return planStep({ agent: admin.agent(), context, file, records: { directories: [dataDirectory] } }, step);
 }
 
 /**

@@ -182,7 +182,7 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
     );
     for (const name of names)
       assert.equal(
-        (await billed.street.gateway(name).agent.view.status()).health.faults
+        (await billed.street.gateway(name).agent.status()).health.faults
           .map(({ code }) => code)
           .filter((code) => /^(ADMIN_KEY|TREASURER|CHANGE)_/.test(code)),
         ["ADMIN_KEY_REPLACED"],

@@ -3,8 +3,9 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { RecoveringStreet, withStandstill } from "../../support/streets/recoveringStreet.ts";
-import { loseVoteJournal } from "../../support/streets/recovery.ts";
+import { adminRecover, loseVoteJournal, reportsOf } from "../../support/streets/recovery.ts";
 
 const COMPLETE = { kind: "complete" } as const;
 const faultsOn = async (world, name) =>
@@ -122,5 +123,27 @@ test("gateways that have seen the recovery sign no other after a restart, and th
     assert.equal(await world.confirm("dep3", "dep4"), ["RECOVERY_DECLARED_LOST", "ok"]);
     assert.equal([world.epochOf("dep3"), world.epochOf("dep4")], [0, 1]);
   }));
+
+test("the browser neither completes nor requests a recovery after a command has signed one", () =>
+  withStandstill(4, ["dep3", "dep4"], (world) =>
+    withTemporaryDirectory(async (directory) => {
+      world.records.push(directory);
+      await request(world, ["dep3", "dep4"]);
+      await confirm(world, "dep1", "dep2");
+      world.switchOff("dep1", "dep2");
+      const reports = await reportsOf(world.street, ["dep1", "dep2"]);
+      const blocks = world.street.gateway("dep1").storeDisk;
+      assert.is(
+        (await adminRecover(world.street, directory, { reports, blocks, rest: ["--lost=dep4"] })).exit,
+        0,
+      );
+
+      await world.switchOn("dep1", "dep2");
+      await world.pass(9);
+      await failsWith(() => world.sign("dep1", COMPLETE), "RECOVERY_SECOND");
+      await failsWith(() => request(world, ["dep3", "dep4"]), "RECOVERY_SECOND");
+      assert.is(world.epochOf("dep1"), 0);
+    }),
+  ));
 
 test.run();

@@ -1,5 +1,7 @@
 /** A recovery that the GridAdmin requests, with real agents in memory. */
 
+import { mkdtemp } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { encode } from "../../../agent/core/codec.ts";
@@ -269,7 +271,9 @@ test("a recovery that a household has not confirmed waits for it, and a forced o
         blocks: world.street.gateway("dep1").storeDisk,
       };
       const signed = async (...rest) => {
-        const file = await (await adminRecover(world.street, directory, { ...given, rest })).genesis();
+        // Each is signed on a computer of its own, which has no record of the other.
+        const computer = await mkdtemp(join(directory, "computer"));
+        const file = await (await adminRecover(world.street, computer, { ...given, rest })).genesis();
         return encodeDocument({ kind: "genesis", file });
       };
       await world.switchOn(...LEFT);

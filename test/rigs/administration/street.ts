@@ -196,7 +196,7 @@ export class Street {
     const [admin] = this.admins;
     const out = this.newPath();
     const words = [
-      `admin recover --genesis ${genesisPath(admin.directory)} --blocks ${blocks} --out ${out} --admin-keys keys --force`,
+      `admin recover --genesis ${genesisPath(admin.directory)} --blocks ${blocks} --out ${out} --admin-keys ${admin.directory}/admin --force`,
       ...lost.map((name) => `--lost ${name}`),
       ...(await Promise.all(Object.values(reports).map((report) => this.write(report)))),
     ];

@@ -30,6 +30,8 @@ export class RecoveringStreet {
   readonly off = new Set<string>();
   /** Replaces a gateway's responses. */
   readonly liars = new Map<string, RequestHandler>();
+  /** The directories in which the web UI records what the GridAdmin signs. */
+  readonly records: string[] = [];
   queries = 0;
   readonly #notes = new Map<string, RecoveryNotes>();
   readonly #handlers = new Map<string, RequestHandler>();
@@ -117,7 +119,7 @@ export class RecoveringStreet {
       recoveryReports: async () => encode(recovery.reports()),
       submitRecovery: (document) => recovery.submit(document),
     };
-    return planStep({ ...this.#own(name), agent } as never, step);
+    return planStep({ ...this.#own(name), agent, records: { directories: this.records } } as never, step);
   }
 
   /** Signs a step, and returns its review with the agent's verdict. */

@@ -11,7 +11,7 @@ import { chainContext } from "../../../agent/core/ledger/state/context.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { openGenesisFile } from "../../../agent/core/membership/genesisFile.ts";
 import { type Renunciation, renounce } from "../../../agent/services/voting/renounce.ts";
-import { type CliRun, edso, identityOf } from "../commands/cliWorld.ts";
+import { type CliOverrides, type CliRun, edso, identityOf } from "../commands/cliWorld.ts";
 import { eventLog } from "../fakes/eventLog.ts";
 import { memoryOutbox } from "../fakes/memoryOutbox.ts";
 import { memoryStore, type StoreDisk } from "../fakes/memoryStore.ts";
@@ -29,6 +29,9 @@ export type RecoverArguments = {
   /** The name of the signing key. The default is the GridAdmin's. */
   readonly key?: string;
   readonly rest?: readonly string[];
+  /** The options for the key. The default is a key directory beside the other files. */
+  readonly keyOptions?: readonly string[];
+  readonly overrides?: CliOverrides;
 };
 
 /** Replaces a lost vote journal by a new one, with which the gateway abstains. */
@@ -68,7 +71,7 @@ export async function reportsOf(
 export async function adminRecover(
   street: MemoryStreet,
   directory: string,
-  { reports, blocks, rest = [], key = "grid-admin" }: RecoverArguments,
+  { reports, blocks, rest = [], key = "grid-admin", keyOptions, overrides }: RecoverArguments,
 ): Promise<CliRun & { readonly genesis: () => Promise<Uint8Array> }> {
   const genesis = join(directory, "genesis.cbor");
   const out = join(directory, `next-${Math.random()}.cbor`);
@@ -76,7 +79,8 @@ export async function adminRecover(
   const paths = Object.keys(reports).map((name) => join(directory, `${name}.report`));
   for (const [name, report] of Object.entries(reports))
     await writeFile(join(directory, `${name}.report`), report);
-  const args = ["admin", "recover", ...paths, "--genesis", genesis, "--out", out, "--admin-keys", "admin"];
+  const args = ["admin", "recover", ...paths, "--genesis", genesis, "--out", out];
+  args.push(...(keyOptions ?? ["--admin-keys", join(directory, "admin")]));
   if (blocks !== null) {
     await writeFile(
       join(directory, "blocks.cbor"),
@@ -85,7 +89,7 @@ export async function adminRecover(
     args.push("--blocks", join(directory, "blocks.cbor"));
   }
   const loadIdentity = async () => ({ ...identityOf("admin"), ...signerOf(key) });
-  const run = await edso([...args, ...rest], { verify, loadIdentity });
+  const run = await edso([...args, ...rest], { verify, loadIdentity, ...overrides });
   return { ...run, genesis: async () => Uint8Array.from(await readFile(out)) };
 }
 

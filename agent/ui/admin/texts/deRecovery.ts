@@ -78,6 +78,7 @@ export const deRecoveryRefusals: typeof enRecoveryRefusals = {
   RECOVERY_NOT_NEEDED: "Die Gemeinschaft rechnet ab und braucht daher keine Wiederherstellung.",
   RECOVERY_OUTDATED: "Der Stand der Wiederherstellung hat sich inzwischen geändert. Gehen Sie zurück, und sehen Sie ihn sich an.",
   RECOVERY_ELSEWHERE: "Die Gateways haben ihren Stand bereits an ein anderes Gateway gemeldet. Machen Sie an dem Gateway weiter, an dem die Wiederherstellung angefragt wurde.",
+  RECOVERY_SECOND: "Eine Wiederherstellung wurde bereits mit einem Befehl signiert, und eine zweite könnte die Gemeinschaft spalten. Bitten Sie einen Installateur, die erste abzuschließen.",
   RECOVERY_NOT_ADMIN: "Das ist weder der Admin-Schlüssel noch der Ersatzschlüssel der Gemeinschaft.",
   RECOVERY_REFUSED: "Diese Wiederherstellung ist im Browser nicht möglich, etwa weil ein verlorenes Gateway die Zähler anderer Haushalte ausliest. Fragen Sie einen Installateur.",
   RECOVERY_RESTARTING: "Das Gateway startet neu. Versuchen Sie es in einer Minute erneut.",

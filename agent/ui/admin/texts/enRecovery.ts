@@ -80,6 +80,7 @@ export const enRecoveryRefusals = {
   RECOVERY_NOT_NEEDED: "The street is settling, so it needs no recovery.",
   RECOVERY_OUTDATED: "The recovery has moved on in the meantime. Go back, and look at its current state.",
   RECOVERY_ELSEWHERE: "The gateways have already reported to another gateway. Continue on the gateway on which the recovery was requested.",
+  RECOVERY_SECOND: "A recovery has already been signed with a command, and a second one could split the street. Ask an installer to finish that recovery.",
   RECOVERY_NOT_ADMIN: "This is neither the street’s admin key nor its spare key.",
   RECOVERY_REFUSED: "This recovery is not possible in the browser, for example because a lost gateway reads the meters of other homes. Ask an installer.",
   RECOVERY_RESTARTING: "The gateway is restarting. Try again in a minute.",

@@ -30,6 +30,8 @@ const PASSPHRASE = "kettle orbit velvet sandal";
 
 type Scene = {
   readonly root: string;
+  /** The data directory of the gateway that runs the commands. */
+  readonly own: string;
   readonly neighbour: WaitingGateway;
   /** Runs `edso street …` on a gateway whose web UI is not running. */
   readonly street: (args: readonly string[], overrides?: CliOverrides) => ReturnType<typeof edso>;
@@ -44,7 +46,7 @@ async function withNeighbour(use: (scene: Scene) => Promise<void>): Promise<void
     try {
       const street: Scene["street"] = (args, overrides = {}) =>
         edso(["street", ...args, "--data", own], { openFounding, ...overrides });
-      await use({ root, neighbour, street });
+      await use({ root, own, neighbour, street });
     } finally {
       await neighbour.stop();
     }
@@ -204,7 +206,7 @@ test("prints the confirmed neighbour and the founded street as JSON", () =>
   }));
 
 test("at a terminal, the spare key's words come before the street, and are named for both roles", () =>
-  withNeighbour(async ({ root, street }) => {
+  withNeighbour(async ({ root, own, street }) => {
     const args = [
       "create",
       "--alone",
@@ -218,12 +220,12 @@ test("at a terminal, the spare key's words come before the street, and are named
     const create = (answer: string) =>
       street(args, { isTerminal: true, answers: [PASSPHRASE, PASSPHRASE, answer] });
     assert.match((await create("n")).error, "SIGNING_UNCONFIRMED");
-    assert.not.ok(existsSync(join(root, "haus1", "genesis.cbor")));
+    assert.not.ok(existsSync(join(own, "genesis.cbor")));
 
     const { out, error } = await create("y");
     const words = out.match(/^( +\d+\. [a-z]+){4}$/gm)?.join("\n") ?? error;
     const spare = toHex(publicKeyOf(secretsOfWords(words).ledger));
-    const steps = (await readPendingTransactions(join(root, "haus1"))).map(({ read }) => {
+    const steps = (await readPendingTransactions(own)).map(({ read }) => {
       const { authority, step, deed } = read.value.transaction.content;
       return `${step} ${authority} ${toHex(deed.successor)}`;
     });
