@@ -57,9 +57,11 @@ export function KeepWords(props: KeepProps): VNode {
         <h2 class="home" dir="auto">
           {street}
         </h2>
-        <ol class="words" lang="en" translate={false}>
+        <ol class="words" translate={false}>
           {spare.words.map((word) => (
-            <li>{word}</li>
+            <li>
+              <code lang="en">{word}</code>
+            </li>
           ))}
         </ol>
         <p>{t.keep}</p>
