@@ -35,6 +35,9 @@ import { BACKUP_PURPOSE, type CopyLabel, copyKeyOf, openSecret, sealSecret, seal
 import { type CopiedFile, encodeManifest, MANIFEST_NAME, readManifest } from "./copyManifest.ts";
 import { COPY_PACKING } from "./copyPacking.ts";
 
+/** Each holder applies its own limit to the size. */
+const LIMITS = { blocks: MAX_BACKUP_BLOCKS, bytes: Number.POSITIVE_INFINITY };
+
 export type CopierModules = {
   readonly dataDirectory: string;
   readonly chainId: Hash;
@@ -112,7 +115,7 @@ export class BackupCopier {
     const known = readManifest(sealedManifest && unseal(sealedManifest, key, BACKUP_PURPOSE));
     const { label, sources, height = 0, check } = await gather(known.files);
     const store = { files, packing: COPY_PACKING, purpose: BACKUP_PURPOSE };
-    const packed = await packBlocks(store, sources, known, (blocks) => blocks.length <= MAX_BACKUP_BLOCKS);
+    const packed = await packBlocks(store, sources, known, LIMITS);
     if (packed === "too-large") return { kind: "too-large" };
     await check?.();
 

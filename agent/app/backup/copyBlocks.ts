@@ -20,7 +20,8 @@ export const PIECE_BYTES = 250_000;
 const MAX_CONTENT_BYTES = 1_000_000;
 /** A change repacks its block for three holders, so blocks are this small until the copy has many. */
 const MIN_CONTENT_BYTES = 64_000;
-const FULL_BLOCKS = 64;
+/** Blocks grow once they would fill this share of the index. Larger blocks are merged, and so sent a second time. */
+const INDEX_SHARE = 1 / 8;
 /** The number of blocks that may be less than half full before the smallest are merged. */
 const MAX_SMALL_BLOCKS = 16;
 const MAX_PATH_CHARACTERS = 300;
@@ -51,6 +52,9 @@ export type BlockStore = {
   readonly purpose: Uint8Array;
 };
 
+/** What a holder accepts. */
+export type CopyLimits = { readonly blocks: number; readonly bytes: number };
+
 /** Returns a hash of a piece's place and content. */
 export function pieceId(piece: CopiedPiece): string {
   return hashOf(encode(piece)).slice(0, 32);
@@ -60,19 +64,19 @@ export function pieceId(piece: CopiedPiece): string {
  * Stores the blocks that the folder lacks for these files, and deletes no usable one.
  *
  * @param before what the folder has from the previous call
- * @param fits returns false if these blocks are too many or too large
  */
 export async function packBlocks(
   store: BlockStore,
   sources: readonly CopySource[],
   before: Manifest,
-  fits: (blocks: readonly KeyedBlock[]) => boolean,
+  limits: CopyLimits,
 ): Promise<Manifest | "too-large"> {
   const names = new Set(await store.files.names());
   const stored = before.blocks.filter(({ digest }) => names.has(digest));
   const totalBytes = sources.reduce((sum, { size }) => sum + size + PIECE_OVERHEAD_BYTES, 0);
-  const limit = Math.min(MAX_CONTENT_BYTES, Math.max(MIN_CONTENT_BYTES, totalBytes / FULL_BLOCKS));
-  const writer = new BlockWriter(store, limit, fits);
+  const evenBytes = totalBytes / (limits.blocks * INDEX_SHARE);
+  const limit = Math.min(MAX_CONTENT_BYTES, Math.max(MIN_CONTENT_BYTES, evenBytes));
+  const writer = new BlockWriter(store, limit, limits);
 
   // What has changed gets blocks of its own, because it is likely to change again.
   const files = await packChanges(writer, sources, { files: before.files, blocks: stored });
@@ -88,14 +92,14 @@ export async function packBlocks(
     if (pieces === null) {
       // Without the damaged block, its files are read from their sources again.
       await store.files.remove(block.digest);
-      return packBlocks(store, sources, before, fits);
+      return packBlocks(store, sources, before, limits);
     }
     for (const piece of pieces) if (wanted.has(pieceId(piece))) await writer.add(piece);
   }
   await writer.flush();
 
   const blocks = [...kept, ...writer.blocks];
-  return writer.isTooLarge || !fits(blocks) ? "too-large" : { files, blocks };
+  return writer.isTooLarge || !fits(blocks, limits) ? "too-large" : { files, blocks };
 }
 
 /** Returns the pieces in a block, or null if it is missing, changed or not encrypted with its key. */
@@ -107,6 +111,10 @@ export async function unpackBlock(
   const content = block !== null && hashOf(block) === digest && (await packing.unpack(block, key, purpose));
   const read = content ? decode(content, contentDecoder, MAX_RECORD_BYTES) : null;
   return read?.kind === "accept" ? read.value : null;
+}
+
+function fits(blocks: readonly KeyedBlock[], limits: CopyLimits): boolean {
+  return blocks.length <= limits.blocks && blocks.reduce((sum, one) => sum + one.bytes, 0) <= limits.bytes;
 }
 
 /** Reads the files whose version is new, and adds those of their pieces that no block has. */
@@ -180,19 +188,22 @@ class BlockWriter {
   isTooLarge = false;
   readonly #store: BlockStore;
   readonly #limit: number;
-  readonly #fits: (blocks: readonly KeyedBlock[]) => boolean;
+  readonly #limits: CopyLimits;
   #pieces: CopiedPiece[] = [];
   #contentBytes = 0;
 
-  constructor(store: BlockStore, limit: number, fits: (blocks: readonly KeyedBlock[]) => boolean) {
+  constructor(store: BlockStore, limit: number, limits: CopyLimits) {
     this.#store = store;
     this.#limit = limit;
-    this.#fits = fits;
+    this.#limits = limits;
   }
 
   async add(piece: CopiedPiece): Promise<void> {
     const size = piece[2].length + PIECE_OVERHEAD_BYTES;
-    if (this.#contentBytes + size > this.#limit) await this.flush();
+
+    // The pieces of one file share a block, because each block makes the index longer.
+    const limit = this.#pieces[0]?.[0] === piece[0] ? MAX_CONTENT_BYTES : this.#limit;
+    if (this.#contentBytes + size > limit) await this.flush();
     this.#pieces.push(piece);
     this.#contentBytes += size;
   }
@@ -214,7 +225,7 @@ class BlockWriter {
 
     const digest = hashOf(block);
     this.blocks.push({ digest, bytes: block.length, key, contentBytes, pieces: pieces.map(pieceId) });
-    this.isTooLarge = !this.#fits(this.blocks);
+    this.isTooLarge = !fits(this.blocks, this.#limits);
     if (!this.isTooLarge) await files.write(digest, block);
   }
 }

@@ -2,7 +2,7 @@
  * The index of the encrypted copy of a street's accounts. It lists the blocks in the clear, and their content keys
  * for each reader. The ledger has its hash, so it does not matter who delivers an index or a block.
  *
- * @source docs/reference/protocol/treasurer.md, "The copy"; SEC 1 v2, section 5.1 (ECIES)
+ * @source docs/reference/protocol/copies.md, "The accounts' copy"; SEC 1 v2, section 5.1 (ECIES)
  */
 
 import { bytes, count, decode, encode } from "../codec.ts";
@@ -41,7 +41,7 @@ const INDEX = fieldsOf<CopyIndex>({
 });
 
 /** Returns true if a neighbour will store these blocks. */
-export function fitsCopy(blocks: readonly CopyBlock[]): boolean {
+function fitsCopy(blocks: readonly CopyBlock[]): boolean {
   return (
     blocks.length <= MAX_COPY_BLOCKS && blocks.reduce((sum, one) => sum + one.bytes, 0) <= MAX_COPY_BYTES
   );

@@ -1,10 +1,11 @@
 /** Gives agents in one process their real accounts on disk, with the copies and their channel in memory. */
-import { PACKING } from "../../../agent/adapters/records/packing.ts";
+
 import { recordFiles } from "../../../agent/adapters/records/recordFiles.ts";
 import { billStoresOf } from "../../../agent/app/accounts/delivery/billStores.ts";
 import { deleteHandedOver } from "../../../agent/app/accounts/treasury/provenHandover.ts";
 import { revisionsOf } from "../../../agent/app/accounts/treasury/revisions.ts";
 import { StoredAccounts } from "../../../agent/app/accounts/treasury/storedAccounts.ts";
+import { COPY_PACKING } from "../../../agent/app/backup/copyPacking.ts";
 import { hasKnownRevisions } from "../../../agent/config/stored/accountsFiles.ts";
 import { hasPersonalData } from "../../../agent/config/stored/formerAccountsFiles.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";
@@ -109,7 +110,8 @@ export class MemoryTreasuries {
         serve: (handler) =>
           void (handler ? this.#handlers.set(peerId, handler) : this.#handlers.delete(peerId)),
       },
-      nextRevision: (request) => clock.hold(revisionsOf(accounts(), { files, packing: PACKING })(request)),
+      nextRevision: (request) =>
+        clock.hold(revisionsOf(accounts(), { files, packing: COPY_PACKING })(request)),
       deleteHandedOver: (source, isStillFormer) =>
         clock.hold(deleteHandedOver(source, accounts(), isStillFormer)),
     };

@@ -18,10 +18,9 @@ import { readIssuedBills } from "../../../config/stored/issuedBillsFiles.ts";
 import { encode } from "../../../core/codec.ts";
 import { type Hash, hashOf } from "../../../core/hash.ts";
 import type { AccountsRevision } from "../../../core/ledger/state/treasurer.ts";
+import { PIECE_BYTES, pieceId } from "../../backup/copyBlocks.ts";
 import { readBatches } from "../sepa/batchFiles.ts";
 
-/** A large file is hashed and copied in pieces, so that an addition to its end changes only one of them. */
-export const PIECE_BYTES = 250_000;
 /** Any gateway rewrites this archive of the ledger's payments when it reads the accounts, so it is not a change. */
 const ARCHIVE = "accounts/payments.json";
 /** A forced recovery can take the ledger back by some revisions. */
@@ -69,7 +68,7 @@ export class StoredAccounts {
       .read(Buffer.allocUnsafe(PIECE_BYTES), 0, PIECE_BYTES, offset)
       .finally(() => file.close());
     const content = Uint8Array.from(buffer.subarray(0, size));
-    return { path, offset, size, content, id: hashOf(encode([path, offset, content])).slice(0, 32) };
+    return { path, offset, size, content, id: pieceId([path, offset, content]) };
   }
 
   /** @throws FileError `CLI_FILE_UNREADABLE`; BillingError `SEPA_RECORD_DAMAGED` */

@@ -6,6 +6,7 @@ import * as assert from "uvu/assert";
 import { hasCopy, packCopy, unpackCopy } from "../../../../../../agent/app/accounts/treasury/copy.ts";
 import { revisionsOf } from "../../../../../../agent/app/accounts/treasury/revisions.ts";
 import { digestOf, StoredAccounts } from "../../../../../../agent/app/accounts/treasury/storedAccounts.ts";
+import { pieceId } from "../../../../../../agent/app/backup/copyBlocks.ts";
 import { readCopyIndex } from "../../../../../../agent/core/records/accountsCopy.ts";
 import {
   ADMIN,
@@ -203,61 +204,67 @@ testWithAccounts(
   },
 );
 
-/** Packs pieces with these sizes and a content of one byte, and counts the blocks that had to be packed. */
-async function packSizes(store, sizes, firstId = 0) {
-  const pieces = sizes.map((size, at) => ({
-    path: "bill.yaml",
-    offset: at,
-    size,
-    id: digest(at || firstId).slice(32),
-  }));
-  const accounts = { read: async (piece) => ({ ...piece, content: Uint8Array.of(1) }) };
-  let packed = 0;
-  const pack = (content) => {
-    packed += 1;
-    return store.packing.pack(content);
-  };
-  const copy = await packCopy({ ...store, packing: { pack } }, accounts, pieces, readers);
-  return { copy, packed, blocks: store.disk.has(copy) ? readCopyIndex(store.disk.get(copy)).blocks : [] };
+/** Packs the accounts, and returns the copy with its blocks. */
+async function packed(store, accounts) {
+  const copy = await packCopy(store, accounts, await accounts.pieces(), readers);
+  return { copy, blocks: readCopyIndex(store.disk.get(copy)).blocks.map(({ digest }) => digest) };
 }
 
-test("a block takes 1 MB of pieces, each with 320 bytes for its path", async () => {
-  assert.is((await packSizes(memoryCopies(), [499_680, 499_680])).packed, 1);
-  assert.is((await packSizes(memoryCopies(), [499_680, 499_681])).packed, 2);
-});
+testWithAccounts(
+  "a block is used again unless it has changed or is lost",
+  async ({ accounts, store, write }) => {
+    await write({ "accounts/a": "a".repeat(300_000) });
+    const first = await packed(store, accounts);
+    await write({ "accounts/b": "b" });
+    const second = await packed(store, accounts);
+    assert.equal(second.blocks.slice(0, -1), first.blocks);
 
-test("a full block is used again unless it has changed or is lost", async () => {
-  const store = memoryCopies();
-  const sizes = [400_000, 400_000, 900_000, 900_000];
-  const first = await packSizes(store, sizes);
-  const again = await packSizes(store, sizes);
-  assert.equal([first.packed, again.packed, again.blocks.length], [3, 1, 3]);
-  assert.is((await packSizes(store, sizes, 9)).packed, 2);
-  store.disk.delete(first.blocks[1].digest);
-  assert.is((await packSizes(store, sizes, 9)).packed, 2);
-});
+    store.disk.delete(first.blocks[0]);
+    await packed(store, accounts);
+    assert.ok(store.disk.has(first.blocks[0]));
 
-test("a gateway has a copy only with its index and all blocks, for the same readers", async () => {
-  const store = memoryCopies();
-  const { copy, blocks } = await packSizes(store, [900_000, 900_000]);
-  const held = [hasCopy(store, copy, readers), hasCopy(store, null, readers), hasCopy(store, copy, [])];
-  assert.equal(await Promise.all(held), [true, false, false]);
-  for (const lost of [copy, blocks[1].digest]) {
-    const names = async () => [...store.disk.keys()].filter((name) => name !== lost);
-    assert.is(await hasCopy({ files: { ...store.files, names } }, copy, readers), false);
-  }
-});
+    await write({ "accounts/b": "c" });
+    assert.not.ok((await packed(store, accounts)).blocks.includes(second.blocks.at(-1)));
+  },
+);
 
-test("no copy is made of more than 512 blocks, or of a file that changes meanwhile", async () => {
-  const store = memoryCopies();
-  assert.is((await packSizes(store, Array(512).fill(900_000))).blocks.length, 512);
-  assert.equal(await packSizes(store, Array(513).fill(900_000)), {
-    copy: "too-large",
-    packed: 0,
-    blocks: [],
-  });
-  const changing = { read: async () => ({ id: "new" }) };
-  assert.is(await packCopy(memoryCopies(), changing, [{ id: "old", size: 1 }], readers), "changed");
+testWithAccounts(
+  "a gateway has a copy only with its index and all blocks, for the same readers",
+  async ({ accounts, store }) => {
+    const { copy, blocks } = await packed(store, accounts);
+    const held = [hasCopy(store, copy, readers), hasCopy(store, null, readers), hasCopy(store, copy, [])];
+    assert.equal(await Promise.all(held), [true, false, false]);
+    for (const lost of [copy, blocks[0]]) {
+      const names = async () => [...store.disk.keys()].filter((name) => name !== lost);
+      assert.is(await hasCopy({ files: { ...store.files, names } }, copy, readers), false);
+    }
+  },
+);
+
+testWithAccounts(
+  "no copy is made of more than 128 MiB, or of a file that changes meanwhile",
+  async ({ accounts, store, write }) => {
+    const pieces = await accounts.pieces();
+    const huge = { ...store, packing: { pack: async () => new Uint8Array(128 * 1_048_576 + 1) } };
+    assert.is(await packCopy(huge, accounts, pieces, readers), "too-large");
+    await write({ "bill.yaml": "issuer: B" });
+    assert.is(await packCopy(store, accounts, pieces, readers), "changed");
+  },
+);
+
+testWithAccounts("a copy cannot write outside the accounts", async ({ directory, store }) => {
+  const accounts = { read: async () => ({ content: Uint8Array.of(1) }) };
+  const piece = {
+    path: "keys/ledger.key",
+    offset: 0,
+    size: 1,
+    id: pieceId(["keys/ledger.key", 0, Uint8Array.of(1)]),
+  };
+  const copy = await packCopy(store, accounts, [piece], readers);
+  assert.is(
+    await unpackCopy({ fetch: store.files.read, packing: store.packing }, copy, ADMIN, directory),
+    false,
+  );
 });
 
 test.run();
