@@ -15,7 +15,7 @@ export const STORAGE = {
   BACKUP_NEWER: { exit: 65, what: "this backup was created by a newer version of edso", next: "install that version, then try again; nothing was restored" },
   BACKUP_NOT_HELD: { what: "No neighbour has held this gateway's current backup for a day.", next: "check that the neighbours are online, are updated and have free disk space, and look for `backup.copy` in the log; until then, download a backup" },
   BACKUP_NO_COPY: { exit: 69, what: "no gateway that is online has a whole copy of this home's backup", next: "switch on the other gateways, and try again" },
-  BACKUP_NO_ROOM: { what: "a neighbour has no room for the copy of this gateway's backup", next: "nothing; the gateway asks another neighbour" },
+  BACKUP_NO_ROOM: { what: "a gateway has no room for the copy of a backup", next: "free disk space if it is this gateway; otherwise it asks another neighbour" },
   BACKUP_PASSPHRASES_DIFFER: { exit: 65, what: "the two passphrases do not match", next: "try again; nothing was written" },
   BACKUP_PASSPHRASE_WEAK: { exit: 65, what: "the passphrase is too easy to guess", next: "use five or more random words; nothing was written" },
   BACKUP_PASSPHRASE_WRONG: { exit: 77, what: "the passphrase for this backup is incorrect", next: "try again, and check Caps Lock and the keyboard layout; nothing was restored" },

@@ -23,9 +23,9 @@ export interface OwnCopyStore {
   hasCode(): boolean;
   /** Returns a text that changes with the contents of the copy. It reads no file. */
   version(): string;
-  /** Brings the copy in `files` up to date. */
-  pack(): Promise<CopyOutcome>;
-  /** Returns true if this data directory has made the copy, or has everything that the copy had. */
+  /** Brings the copy up to date. `folder` is `files`, with the caller's limits. */
+  pack(folder: RecordFiles): Promise<CopyOutcome>;
+  /** Returns true if this data directory has made the copy, or was restored from it or a later one. */
   continues(head: CopyHead): boolean;
   /** Takes the statement archives that this gateway lacks. Returns true if it then has everything of the copy. */
   takeFrom(copy: ReadableCopy): Promise<boolean>;

@@ -7,6 +7,7 @@ import * as z from "zod";
 import { bidsView } from "../bids.ts";
 import { changesView } from "../changes.ts";
 import { hash } from "../commonSchemas.ts";
+import { copiedHomesView, foundCopyView, ownCopyView } from "../copies.ts";
 import { codesView, doctorView, logView, peersView, reportView } from "../diagnostics.ts";
 import { disconnectionListView } from "../disconnections.ts";
 import { dsoView, evidenceView, transactionView } from "../governance.ts";
@@ -60,11 +61,14 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.bills/2": communityBillsView,
   "edso.community-import/1": operatorImportView,
   "edso.community-members/1": membersView,
+  "edso.copied-homes/1": copiedHomesView,
+  "edso.found-copy/1": foundCopyView,
   "edso.open-items/1": openItemsView,
   "edso.books-history/1": historyView,
   "edso.books-review/1": booksReviewView,
   "edso.bank-rows/1": bankRowsView,
   "edso.mail/1": mailView,
+  "edso.own-copy/1": ownCopyView,
   "edso.sepa-files/1": sepaFilesView,
   "edso.sepa-plan/1": sepaPlanView,
   "edso.block/2": ledger.blockView,

@@ -2,8 +2,8 @@
 
 import { statSync } from "node:fs";
 import { join } from "node:path";
-import { continuesCopy, noteCopyContinued } from "../../config/stored/copyLineageFile.ts";
-import type { OwnCopyStore } from "../../ports/copies.ts";
+import { descendsFromCopy, noteCopyContinued } from "../../config/stored/copyLineageFile.ts";
+import type { CopyOutcome, OwnCopyStore } from "../../ports/copies.ts";
 import type { RecordFiles } from "../../ports/records.ts";
 import { storedBackupCode } from "./backupCodeFile.ts";
 import type { BackupCopier, GatherContents } from "./backupCopier.ts";
@@ -14,17 +14,12 @@ import type { BackupCopier, GatherContents } from "./backupCopier.ts";
  */
 const WATCHED = [
   ...["keys", "enrolment.cbor", "neighbours-at", "owner/gateway.pem", "owner/certificate.pem", "grid-admin"],
-  ...[
-    "statements",
-    "differences",
-    "points.tx",
-    "bill.yaml",
-    "accounts",
-    "accounts/history",
-    "accounts/sheets",
-  ],
-  ...["community", "community/accounts", "community/accounts/history"],
+  ...["statements", "differences", "points.tx", "bill.yaml", "definitions"],
+  ...["accounts", "accounts/history", "accounts/mail", "accounts/sheets"],
+  ...["community", "community/accounts", "community/accounts/history", "community/accounts/mail"],
 ];
+/** A change of the accounts ends a packing, and the next one usually succeeds. */
+const MAX_PACKINGS = 3;
 
 export type OwnCopyModules = {
   readonly dataDirectory: string;
@@ -42,8 +37,8 @@ export function ownCopyStore(modules: OwnCopyModules): OwnCopyStore {
     files,
     hasCode: () => storedBackupCode(dataDirectory) !== null,
     version: () => watched.map((path) => statSync(path, { throwIfNoEntry: false })?.ctimeMs).join(),
-    pack: async () => (await copier()).copyInto(files, contents),
-    continues: (head) => continuesCopy(dataDirectory, head),
+    pack: (folder) => pack(modules, folder),
+    continues: (head) => descendsFromCopy(dataDirectory, head),
     takeFrom: async (copy) => {
       const { takeFromCopy } = await import("./takeFromCopy.ts");
       const codeKey = await (await copier()).codeKey();
@@ -51,4 +46,15 @@ export function ownCopyStore(modules: OwnCopyModules): OwnCopyStore {
     },
     supersede: ({ order }) => noteCopyContinued(dataDirectory, { order }),
   };
+}
+
+async function pack({ copier, contents }: OwnCopyModules, folder: RecordFiles): Promise<CopyOutcome> {
+  const { AccountsChangedError } = await import("./makeBackup.ts");
+  for (let packings = 1; ; packings += 1) {
+    try {
+      return await (await copier()).copyInto(folder, contents);
+    } catch (error) {
+      if (!(error instanceof AccountsChangedError) || packings === MAX_PACKINGS) throw error;
+    }
+  }
 }

@@ -6,21 +6,24 @@
 
 import { createHash, type Hash } from "node:crypto";
 import { dirname, join } from "node:path";
+import { isBeforeRestoredBackup } from "../../config/stored/copyLineageFile.ts";
 import { createDurably, makeDirectoryDurably } from "../../files/durableFile.ts";
 import type { ReadableCopy } from "../../ports/copies.ts";
 import type { CopySource } from "./copyBlocks.ts";
 import { openSecret } from "./copyKey.ts";
-import { readPiece } from "./fullContents.ts";
+import { LEDGER_EXPORT, readPiece } from "./fullContents.ts";
 import type { OpenedBackup } from "./openBackup.ts";
 import { openCopy } from "./openCopy.ts";
 
 const ARCHIVE = /^statements\//;
+/** A site's daily summaries outlive their blocks, and a small backup lacks them. */
+const SHEET = /^accounts\/sheets\//;
 /** A gateway computes these again, or its statement archives have its part of them. */
 const DERIVED = /^(differences\/|accounts\/payments\.json$)/;
 
 /**
- * Adds the statement archives that the data directory lacks. Returns true if every other file of the copy is among the
- * gateway's own, so that replacing the copy loses nothing.
+ * Adds the statement archives that the data directory lacks. Returns true if replacing the copy then loses nothing,
+ * because the gateway has each other file, or was restored from a backup that has a later state of them.
  *
  * @throws AppError `BACKUP_DAMAGED` if a block is unavailable
  */
@@ -30,29 +33,39 @@ export async function takeFromCopy(
   dataDirectory: string,
   own: readonly CopySource[],
 ): Promise<boolean> {
-  // A ledger cannot be compared in segments, and would be too large to fetch for that.
-  if (copy.index.head.height > 0 || openSecret(key, copy.index) === null) return false;
+  const isOutdated = isBeforeRestoredBackup(dataDirectory, copy.index.head);
+  if (openSecret(key, copy.index) === null) return isOutdated;
+  // A ledger cannot be compared in segments.
+  if (copy.index.head.height > 0 && !isOutdated) return false;
 
   const sources = new Map(own.map((source) => [source.path, source]));
   let hasAll = true;
   for await (const [path, pieces] of filesOf(await openCopy(copy, key, "a neighbour's copy"))) {
     const source = sources.get(path);
-    if (ARCHIVE.test(path) && source === undefined) {
-      await makeDirectoryDurably(dirname(join(dataDirectory, path)));
-      await createDurably(join(dataDirectory, path), Buffer.concat(pieces));
+    if (ARCHIVE.test(path)) {
+      if (source === undefined) await addFile(join(dataDirectory, path), pieces);
+    } else if (SHEET.test(path)) {
+      hasAll &&= source !== undefined;
+    } else if (!isOutdated && !DERIVED.test(path)) {
+      hasAll &&= source !== undefined && (await digestOf(source.content())) === (await digestOf(pieces));
     }
-    if (ARCHIVE.test(path) || DERIVED.test(path)) continue;
-    hasAll &&= source !== undefined && (await digestOf(source.content())) === (await digestOf(pieces));
   }
   return hasAll;
 }
 
+async function addFile(path: string, pieces: readonly Uint8Array[]): Promise<void> {
+  await makeDirectoryDurably(dirname(path));
+  await createDurably(path, Buffer.concat(pieces));
+}
+
+/** Leaves out the ledger, which would not fit the memory. */
 async function* filesOf(backup: OpenedBackup): AsyncGenerator<readonly [string, Uint8Array[]], void> {
   for (const [path, content] of backup.contents.files) yield [path, [content]];
 
   let file: readonly [string, Uint8Array[]] | null = null;
   for await (const record of backup.records()) {
     const [path, content] = readPiece(record, backup.path);
+    if (path === LEDGER_EXPORT) break;
     if (file !== null && file[0] !== path) yield file;
     if (file === null || file[0] !== path) file = [path, []];
     file[1].push(content);

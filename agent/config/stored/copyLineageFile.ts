@@ -45,11 +45,20 @@ export function readCopyLineage(dataDirectory: string): CopyLineage {
   return read?.kind === "accept" ? read.value : { order: 0, continuesOrder: 0, continuesMs: 0, made: [] };
 }
 
-/** Returns true if this directory has made the copy, or has everything that the copy had. */
+/** Returns true if this directory has made the copy, or was restored from it or from something later. */
 export function continuesCopy(dataDirectory: string, head: CopyHead): boolean {
-  const { continuesOrder, continuesMs, made } = readCopyLineage(dataDirectory);
+  return descendsFromCopy(dataDirectory, head) || isBeforeRestoredBackup(dataDirectory, head);
+}
+
+/** Like {@link continuesCopy}, but a downloaded backup does not count, because it may lack the archives. */
+export function descendsFromCopy(dataDirectory: string, head: CopyHead): boolean {
+  const { continuesOrder, made } = readCopyLineage(dataDirectory);
   const id = shortId(head);
-  return made.some((one) => one.id === id) || head.order <= continuesOrder || head.madeAtMs <= continuesMs;
+  return made.some((one) => one.id === id) || head.order <= continuesOrder;
+}
+
+export function isBeforeRestoredBackup(dataDirectory: string, head: CopyHead): boolean {
+  return head.madeAtMs <= readCopyLineage(dataDirectory).continuesMs;
 }
 
 export function noteCopyMade(dataDirectory: string, head: CopyHead): Promise<void> {

@@ -7,6 +7,7 @@ import { ACCESS_REFUSALS } from "./decision.ts";
 export const RECORDS_ERROR_CODES = [
   ...ACCESS_REFUSALS,
   "ACCESS_NOT_NOW",
+  "BACKUP_NO_ROOM",
   "INQUIRY_NOT_PERMITTED",
   "RECORDS_CAR",
   "RECORDS_DISK",

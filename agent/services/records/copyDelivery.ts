@@ -86,11 +86,11 @@ export async function sendCopy(
   return null;
 }
 
-/** Has a holder delete this copy. Returns true if it says that it has. */
+/** Has a holder delete this copy, and any part of another. Returns true if it says that it has. */
 export async function releaseHolder(
   modules: CopyModules,
   holder: MemberId,
-  held: CopyHead,
+  held: CopyHead | null,
 ): Promise<boolean> {
   return (await offer(modules, holder, new Uint8Array(), held)).kind === "done";
 }

@@ -5,8 +5,8 @@
  * @source docs/reference/protocol/copies.md, "Holders"
  */
 
-import { backOff } from "../../base/backOff.ts";
 import { type Hash, hashOf } from "../../core/hash.ts";
+import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
 import { type MemberId, memberIdBytes } from "../../core/membership/address.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
 import { type BackupIndex, type CopyHead, copyIdOf } from "../../core/records/backupCopy.ts";
@@ -18,11 +18,10 @@ import type { CopyModules } from "./copyRequests.ts";
 import type { Offered } from "./copySearch.ts";
 import { type Holder, HolderList } from "./holderList.ts";
 import { presentGateways } from "./peerRequests.ts";
+import { Rests } from "./rests.ts";
 
 /** A holder is checked daily. One that is off keeps its place for another day, which saves sending a whole copy. */
 export const TRUSTED_MS = 2 * DAY_MS;
-/** The most rounds that a failed gateway is left alone. There are 384 in a day of quarter hours. */
-const MAX_REST_ROUNDS = 384;
 
 /** Ranks the gateways for an owner, so that each owner has other holders. */
 export function rankedHolders(owner: MemberId, gateways: readonly MemberId[]): readonly MemberId[] {
@@ -34,8 +33,7 @@ export class CopyHolders {
   readonly #modules: CopyModules;
   /** The gateways that say that they hold a copy. */
   readonly #reminders = new Set<MemberId>();
-  readonly #failures = new Map<MemberId, { readonly count: number; readonly untilRound: number }>();
-  #round = 0;
+  readonly #rests = new Rests<MemberId>();
   #ranking: { readonly roster: unknown; readonly ids: readonly MemberId[] } | null = null;
 
   constructor(modules: CopyModules) {
@@ -47,10 +45,11 @@ export class CopyHolders {
     if (this.ranked().includes(holder)) this.#reminders.add(holder);
   }
 
-  /** Returns the other gateways, best holder first. */
+  /** Returns the other gateways, best holder first. A gateway that is no member has none. */
   ranked(): readonly MemberId[] {
     const { self, ledger } = this.#modules;
     const { roster } = ledger.next;
+    if (!roster.byId.has(self) || hasMovedOut(ledger.state, self)) return [];
     if (this.#ranking?.roster !== roster) {
       const gateways = gatewaysOf(roster).map(({ id }) => id);
       this.#ranking = { roster, ids: rankedHolders(self, gateways) };
@@ -78,7 +77,7 @@ export class CopyHolders {
     const copy = copyIdOf(index.head);
     const present = new Set(presentGateways(this.#modules));
     const ranked = this.ranked();
-    this.#round += 1;
+    this.#rests.nextRound();
     for (const { id } of this.list.all()) if (!ranked.includes(id)) this.list.forget(id);
 
     let places = 0;
@@ -91,8 +90,8 @@ export class CopyHolders {
 
         // A spare holder stays up to date until three others are, because it may have names that were erased since.
         const isSpare = current >= HOLDERS;
-        const isDue = isUrgent || isSpare || this.#reminders.has(id) || !this.has(known, copy, DAY_MS);
-        const isResting = !isUrgent && (this.#failures.get(id)?.untilRound ?? 0) > this.#round;
+        const isDue = isUrgent || isSpare || !this.has(known, copy, DAY_MS);
+        const isResting = !isUrgent && this.#rests.isResting(id);
         const obstacle =
           isDue && present.has(id) && !isResting ? await this.#visit(id, index, isSpare) : null;
         if (obstacle !== null) return obstacle;
@@ -135,13 +134,12 @@ export class CopyHolders {
       return this.#fail(id, "BACKUP_COPY_INVALID");
     }
     this.list.note(id, index.head, clock.nowMs());
-    this.#failures.delete(id);
+    this.#rests.succeed(id);
     return null;
   }
 
   async #release(id: MemberId, held: CopyHead | null): Promise<null> {
-    if (held !== null && !(await releaseHolder(this.#modules, id, held)))
-      return this.#fail(id, "RECORDS_UNREACHABLE");
+    if (!(await releaseHolder(this.#modules, id, held))) return this.#fail(id, "RECORDS_UNREACHABLE");
     this.list.forget(id);
     return null;
   }
@@ -152,12 +150,8 @@ export class CopyHolders {
   }
 
   #fail(holder: MemberId, code: string): null {
-    const count = this.#failures.get(holder)?.count ?? 0;
-    if (count === 0) this.#modules.logger.info("backup.copy.not-delivered", { holder, code });
-    this.#failures.set(holder, {
-      count: count + 1,
-      untilRound: this.#round + backOff(count, 1, MAX_REST_ROUNDS),
-    });
+    if (this.#rests.fail(holder) === 1)
+      this.#modules.logger.info("backup.copy.not-delivered", { holder, code });
 
     // A gateway without room gives its place to the next one.
     if (code === "BACKUP_NO_ROOM") this.list.forget(holder);

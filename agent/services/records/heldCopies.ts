@@ -23,11 +23,11 @@ import { type RecordsAnswer, refusedWith } from "../../core/records/message.ts";
 import { hasRoom, keepBlocks, missingBlocks, storedBlock } from "./copyFolder.ts";
 import { type CopyModules, chainIdIn, isHeadOf, provingBytes } from "./copyRequests.ts";
 
-const MIB = 1_048_576;
-/** What a home's gateway holds for one owner, and for all of them. */
-const HOME_LIMITS = { ownerBytes: 128 * MIB, totalBytes: 512 * MIB };
+const GIB = 1_073_741_824;
+/** What a home's gateway holds for one owner, and for all of them. A home's archives grow by 40 to 60 MB a year. */
+const HOME_LIMITS = { ownerBytes: GIB, totalBytes: 4 * GIB };
 /** A witness has no meters. It exists to hold a site's copy, which has the whole ledger. */
-const WITNESS_LIMITS = { ownerBytes: 8_192 * MIB, totalBytes: 8_192 * MIB };
+const WITNESS_LIMITS = { ownerBytes: 8 * GIB, totalBytes: 16 * GIB };
 
 /** A copy that has been offered, and the sizes of the blocks that have not arrived. */
 type Arriving = { readonly index: BackupIndex; readonly lacking: Map<Hash, number> };
@@ -136,7 +136,7 @@ export class HeldCopies {
     // The old code must open nothing from now on, even if the new copy never arrives.
     const kept = endsCodeOf(index.head, stored) ? null : stored;
     if (kept !== stored) await this.#remove(owner);
-    if (!(await this.#fits(owner, index.head))) return refusedWith("BACKUP_NO_ROOM");
+    if (!(await this.#fits(owner, index))) return refusedWith("BACKUP_NO_ROOM");
 
     // An earlier offer may have left blocks behind.
     await keepBlocks(files, [...(kept?.body.blocks ?? []), ...index.body.blocks]);
@@ -156,15 +156,20 @@ export class HeldCopies {
     await keepBlocks(files, index.body.blocks);
   }
 
-  async #fits(owner: MemberId, { bytes }: CopyHead): Promise<boolean> {
+  /** A copy that is arriving counts together with the one that it will replace. */
+  async #fits(owner: MemberId, offered: BackupIndex): Promise<boolean> {
     const { enrolled, held } = this.#modules;
     const { ownerBytes, totalBytes } = enrolled.meters.length === 0 ? WITNESS_LIMITS : HOME_LIMITS;
-    let total = bytes;
-    for (const other of new Set([...(await held.owners()), ...this.#arriving.keys()])) {
-      const index = other === owner ? null : (this.#arriving.get(other)?.index ?? (await this.#index(other)));
-      total += index?.head.bytes ?? 0;
+    let total = 0;
+    for (const id of new Set([owner, ...(await held.owners()), ...this.#arriving.keys()])) {
+      const arriving = id === owner ? offered : this.#arriving.get(id)?.index;
+      const blocks = [await this.#index(id), arriving].flatMap((index) => index?.body.blocks ?? []);
+      for (const bytes of new Map(blocks.map((one) => [one.digest, one.bytes])).values()) total += bytes;
+
+      // A restart forgets the offers, and their blocks would not be counted.
+      if (arriving === undefined) await keepBlocks(held.folderOf(id), blocks);
     }
-    return bytes <= ownerBytes && total <= totalBytes;
+    return offered.head.bytes <= ownerBytes && total <= totalBytes;
   }
 
   async #index(owner: MemberId): Promise<BackupIndex | null> {

@@ -5,14 +5,23 @@
  */
 
 import type { OwnCopyView } from "../../api/copies.ts";
-import type { Hash } from "../../core/hash.ts";
-import { type BackupIndex, copyIdOf, INDEX_NAME, readBackupIndex } from "../../core/records/backupCopy.ts";
+import {
+  type BackupIndex,
+  type CopyHead,
+  copyIdOf,
+  INDEX_NAME,
+  readBackupIndex,
+} from "../../core/records/backupCopy.ts";
+import { RecordsError } from "../../core/records/recordsError.ts";
 import { DAY_MS } from "../../core/units.ts";
+import type { RecordFiles } from "../../ports/records.ts";
 import { OwnBlockLost } from "./copyDelivery.ts";
+import { hasRoom } from "./copyFolder.ts";
 import { CopyHolders } from "./copyHolders.ts";
 import type { CopyModules } from "./copyRequests.ts";
 import type { CopySearch, Offered } from "./copySearch.ts";
 import { presentGateways } from "./peerRequests.ts";
+import { Rests } from "./rests.ts";
 
 /** Each attempt but the last removes one obstacle, such as a damaged block or a copy from before a restore. */
 const MAX_ATTEMPTS = 4;
@@ -21,6 +30,7 @@ export class OwnCopy {
   readonly holders: CopyHolders;
   readonly #modules: CopyModules;
   readonly #search: CopySearch;
+  readonly #rests = new Rests<"copy">();
   #index: BackupIndex | null = null;
   #hasCode = false;
   /** The version of the files at the last packing, and its time. */
@@ -70,13 +80,19 @@ export class OwnCopy {
   async update(isUrgent: boolean): Promise<void> {
     this.#hasCode = this.#modules.own.hasCode();
     if (this.holders.ranked().length === 0 || !this.#hasCode) return;
+
+    // A packing that fails may have written much, so it is not repeated in every round.
+    this.#rests.nextRound();
+    if (!isUrgent && this.#rests.isResting("copy")) return;
     try {
       for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
         if (await this.#attempt(isUrgent)) break;
         this.#packed = null;
       }
+      this.#rests.succeed("copy");
     } catch (error) {
-      if (this.#problem !== "failed") this.#modules.logger.error("backup.copy.failed", error);
+      const { isStopping, logger } = this.#modules;
+      if (this.#rests.fail("copy") === 1 && !isStopping()) logger.error("backup.copy.failed", error);
       this.#problem = "failed";
       this.#packed = null;
     }
@@ -116,17 +132,32 @@ export class OwnCopy {
     const { own, clock } = this.#modules;
     const version = own.version();
     if (isUrgent || this.#packed?.version !== version || !this.#isWithinDay(this.#packed.atMs)) {
-      let outcome = await own.pack();
+      let outcome = await own.pack(this.#guardedFolder());
       if (outcome.kind === "foreign" || outcome.kind === "newer") {
         // The folder is from other keys, or the note of its origin is lost. The holders have what counts.
         await own.files.remove(INDEX_NAME);
-        outcome = await own.pack();
+        outcome = await own.pack(this.#guardedFolder());
       }
       this.#packed = { version, atMs: clock.nowMs() };
       this.#problem = outcome.kind === "too-large" ? "too-large" : null;
       if ("index" in outcome) this.#index = outcome.index;
     }
     return this.#problem === null ? this.#index : null;
+  }
+
+  /** A large packing must neither fill the disk nor delay the agent's stop. */
+  #guardedFolder(): RecordFiles {
+    const { own, disk, isStopping } = this.#modules;
+    return {
+      ...own.files,
+      write: async (name, content) => {
+        if (isStopping() || !(await hasRoom(disk)))
+          throw new RecordsError("BACKUP_NO_ROOM", {
+            why: "the disk has no room for the copy of the backup",
+          });
+        await own.files.write(name, content);
+      },
+    };
   }
 
   /** Any gateway may hold a copy from another card. It asks all after a start, and until there is a first holder. */
@@ -153,21 +184,23 @@ export class OwnCopy {
 
     // If a later copy has replaced the ones of this card, the gateway has been restored on another card.
     const isReplaced = this.holders.list.all().length > 0 && head.order > ownHead.order;
-    if (!isReplaced && (await this.#hasAllOf(other))) return this.#supersede(head);
+    if (!isReplaced && (await this.#hasAllOf(other, ownHead))) return this.#supersede(head);
 
     logger.warn("backup.copy.newer", { holder: other.holder, madeAtMs: head.madeAtMs });
     this.#newer = { ...other, ownCode: ownHead.code, atMs: clock.nowMs() };
     return true;
   }
 
-  async #hasAllOf({ holder, head }: Offered): Promise<boolean> {
+  async #hasAllOf({ holder, head }: Offered, ownHead: CopyHead): Promise<boolean> {
     const { self, own } = this.#modules;
+    if (head.height > ownHead.height) return false;
+
     const index = await this.#search.index(self, copyIdOf(head), [holder]);
-    const block = (digest: Hash) => this.#search.block(self, digest);
-    return index !== null && own.takeFrom({ index, block });
+    if (index === null) throw new RecordsError("RECORDS_UNREACHABLE", { why: `${holder} has sent no index` });
+    return own.takeFrom({ index, block: (digest) => this.#search.block(self, digest) });
   }
 
-  async #supersede(head: Offered["head"]): Promise<false> {
+  async #supersede(head: CopyHead): Promise<false> {
     await this.#modules.own.supersede(head);
     this.#newer = null;
     return false;

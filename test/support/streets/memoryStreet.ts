@@ -106,6 +106,7 @@ export type StreetOptions = {
     | "uploadNoticeStore"
     | "changeStore"
     | "treasury"
+    | "openCopies"
     | "recoveryHost"
     | "unknownCallers"
     | "neighboursNote"
