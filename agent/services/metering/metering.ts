@@ -1,58 +1,34 @@
-/**
- * Reads every meter at each interval boundary and creates a reading for the interval that ended. Each reading
- * is signed once, and stored in the outbox before it is published.
- */
+/** Reads every meter at each interval boundary, judges its counters, and has the interval that ended signed. */
 
-import { isAgentError } from "../../core/errors.ts";
 import type { Gap } from "../../core/metering/coverage.ts";
-import { plausibleWh, type Registers } from "../../core/metering/energy.ts";
-import {
-  boundaryToleranceMs,
-  intervalAt,
-  intervalEndMs,
-  intervalStartMs,
-  laterInterval,
-} from "../../core/metering/interval.ts";
-import { intervalContent } from "../../core/metering/intervalContent.ts";
+import type { Registers } from "../../core/metering/energy.ts";
+import { intervalAt, intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
 import type { CounterHistory } from "../../core/metering/lateSwap.ts";
 import type { WatchTerms } from "../../core/metering/observations.ts";
-import {
-  type CountedBoundary,
-  countedBoundary,
-  openingSample,
-} from "../../core/metering/periodicCounters.ts";
-import type { MissingReason, SignedReading } from "../../core/metering/reading.ts";
+import { type CountedBoundary, countedBoundary } from "../../core/metering/periodicCounters.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import { MAX_SWAPS, type MeterSwap } from "../../core/metering/swap.ts";
-import { type IntervalIndex, intervalIndex, type UnixMs, unixMs, type Wh, wh } from "../../core/units.ts";
+import { type IntervalIndex, intervalIndex, unixMs } from "../../core/units.ts";
 import type { Cancel } from "../../ports/clock.ts";
 import type { MeterSample } from "../../ports/meter.ts";
-import { frameKeeper, type KeepFrames } from "./frameKeeper.ts";
+import { IntervalSigner } from "./intervalSigner.ts";
 import type { Boundary, MeteringModules, MeteringOptions } from "./meteringModules.ts";
 import { type LastSample, MeterReader } from "./meterReader.ts";
 import { sampledMeter } from "./meterRegisters.ts";
 import { MeterSerials } from "./meterSerials.ts";
 import { OwnCounters } from "./ownCounters.ts";
-import type { ReadingDraft } from "./ownReadings.ts";
 
-/** The most intervals that are signed at once after the process was paused: as many as fit into one block. */
-const MAX_GAP_INTERVALS = 96;
-
-/** Turns the meter samples at interval boundaries into signed readings. */
+/** Reads the meters at interval boundaries, and follows their swaps and resets. */
 export class MeteringService {
   readonly #options: MeteringOptions;
   readonly #modules: MeteringModules;
-  readonly #keepFrames: KeepFrames;
   readonly #serials: MeterSerials;
   readonly #reader: MeterReader;
   readonly #counters: OwnCounters;
+  readonly #signer: IntervalSigner;
   /** The latest boundary, or null while the clock is not trusted. */
   #start: Boundary | null = null;
-  #counted: CountedBoundary | null = null;
   #resets: readonly CountedBoundary[];
-  /** The interval in which the clock has stepped back or may have, until a reading is measured again. */
-  #steppedIn: number | null = null;
-  #carry: Wh = wh(0n);
   /** The meter swaps in intervals that have not been signed yet. */
   #swaps: readonly Omit<MeterSwap, "oldEnd">[] = [];
   #cancel: Cancel = () => {};
@@ -61,12 +37,17 @@ export class MeteringService {
   constructor(options: MeteringOptions, modules: MeteringModules) {
     this.#options = options;
     this.#modules = modules;
-    this.#keepFrames = frameKeeper(modules.frames, modules.logger);
     this.#serials = new MeterSerials(options.enrolledSerial, modules.logger);
     this.#reader = new MeterReader(modules.meters, this.#serials, modules);
     const stored = modules.meterRecords?.observationsOf(modules.meters) ?? [];
     this.#counters = new OwnCounters(options.counters, modules.logger, stored);
     this.#resets = modules.baseline?.resets() ?? [];
+    this.#signer = new IntervalSigner(options, {
+      ...modules,
+      schedule: this.#reader.schedule,
+      serials: this.#serials,
+      hasSwapIn: (interval) => this.#swaps.some((swap) => swap.interval === interval),
+    });
   }
 
   /** Starts at the next boundary, but not before the first interval of the genesis. */
@@ -78,6 +59,7 @@ export class MeteringService {
   stop(): void {
     this.#isStopped = true;
     this.#reader.stop();
+    this.#signer.stop();
     this.#cancel();
   }
 
@@ -93,7 +75,7 @@ export class MeteringService {
 
   /** Returns the newest boundary with all registers, if a meter has no counters for some boundaries. */
   countedBoundary(): CountedBoundary | null {
-    return this.#counted;
+    return this.#signer.countedBoundary;
   }
 
   /** Returns true if a sample's registers would be accepted for a reading. Others must not be published. */
@@ -229,10 +211,10 @@ export class MeteringService {
 
     // This boundary ends the previous interval and begins the next, so the first one after a start has nothing to
     // sign. Any interruption may hide a step of the clock.
-    if (before === null) this.#steppedIn = boundary - 1;
+    if (before === null) this.#signer.beginAt(boundary);
     if (this.#start === null) logger.warn("reading.withheld", { interval: boundary, clock: trust });
     else if (before === null) logger.info("metering.began", { interval: boundary, meters: meters.length });
-    else await this.#signSince(before, this.#start);
+    else await this.#signer.signSince(before, this.#start);
 
     // Swaps and the baseline change only after the signing, which still needs those of the previous boundary.
     if (this.#start !== null) {
@@ -280,131 +262,5 @@ export class MeteringService {
     const isNeeded = isSignable(boundary) && counters.recalled().length === 0;
     const counted = isNeeded ? (reset ?? countedBoundary(boundary, sample, genesis.intervalMs)) : null;
     if (counted !== kept) await baseline.set(counted);
-  }
-
-  /**
-   * Signs the intervals between two boundaries. It skips intervals that the clock jumped over, and any beyond
-   * what fits into one block.
-   */
-  async #signSince(before: Boundary, end: Boundary): Promise<void> {
-    const { logger } = this.#modules;
-    const { boundary } = end;
-    const { intervalMs } = this.#options.genesis;
-    const start = before.boundary + 1 === boundary ? before.sample : null;
-
-    // The monotonic clock tells a clock that was stepped from boundaries that were really missed. No time passed in
-    // the intervals that a step skipped.
-    const backMs = end.monotonicMs - before.monotonicMs - (boundary - before.boundary) * intervalMs;
-    const byIntervals = 0 - Math.round(backMs / intervalMs);
-    if (backMs > boundaryToleranceMs(intervalMs)) this.#steppedIn = boundary - 1;
-    if (start === null && byIntervals !== 0)
-      return logger.warn("clock.stepped", { interval: boundary, byIntervals });
-
-    // A reading is only as trustworthy as the time at both of its ends.
-    const time = before.time === "synchronised" ? end.time : before.time;
-
-    // A meter that sends its counters once an hour never has them at both ends of an interval. Its first counters
-    // are therefore signed as a reading without energy, from which later catch-up readings can start.
-    const isPeriodic = this.#reader.schedule.skipsBoundaries(intervalMs);
-    const counted = isPeriodic ? countedBoundary(boundary, end.sample, intervalMs) : null;
-    const opens = start !== null && counted !== null && this.#options.counters.recalled().length === 0;
-    const from = opens
-      ? openingSample(
-          end.sample.map((meter) => ({ ...meter, raw: [] })),
-          before.boundary,
-          intervalMs,
-        )
-      : start;
-
-    // Missed intervals are signed too, as missing, so that the ledger learns the reason.
-    const first = intervalIndex(Math.max(before.boundary, boundary - MAX_GAP_INTERVALS));
-    for (let interval = first; interval < boundary; interval = laterInterval(interval, 1)) {
-      if (before.isSignable(interval) || end.isSignable(interval))
-        await this.#measureInterval({ interval, time }, from, end);
-      else logger.warn("reading.out-of-order", { interval });
-    }
-
-    // The readings above do not use this boundary. It is kept so that a catch-up reading can end there.
-    this.#counted = end.isNewBase ? null : (counted ?? this.#counted);
-  }
-
-  async #measureInterval(
-    { interval, time }: Pick<ReadingDraft, "interval" | "time">,
-    start: Boundary["sample"] | null,
-    { sample: end, isNewBase, followsGrid }: Boundary,
-  ): Promise<void> {
-    const { onReading, baseline } = this.#modules;
-    const { genesis, connectionRatingW } = this.#options;
-    const { intervalMs, timeLapse } = genesis;
-    const boundWh = plausibleWh(connectionRatingW, intervalMs, timeLapse);
-    const limits = { intervalMs, boundWh, followsGrid };
-
-    // The two samples around a swap or a reset belong to different counts, so their difference is no energy.
-    const isSwap = this.#swaps.some((swap) => swap.interval === interval);
-    const missing = (reason: MissingReason) => ({
-      content: { kind: "missing", reason } as const,
-      carry: this.#carry,
-    });
-    const measured =
-      isSwap || isNewBase
-        ? missing(isSwap ? "meter-swap" : "register-reset")
-        : intervalContent(interval, limits, start, end, this.#carry);
-    const { content, carry } = this.#mustJoinGap(interval, measured.content)
-      ? missing("sample-off-boundary")
-      : measured;
-    if (content.kind === "measured") this.#steppedIn = null;
-    this.#carry = carry;
-
-    if (content.kind === "missing" && baseline?.get()?.boundary === interval) {
-      // An interval is signed only once, and this one is needed for the reading that states the baseline.
-      const isUnread = start === null || !countedBoundary(laterInterval(interval, 1), end, intervalMs);
-      if (isUnread && !isSwap && !isNewBase) return this.#noteMissingInterval(interval, content.reason);
-      await baseline.set(null);
-    }
-
-    // The reading is on disk once it is signed, and only then may the neighbours see it.
-    const signed = await this.#sign({ interval, time, content });
-    if (signed === null) return;
-    if (content.kind === "measured" && start !== null)
-      this.#keepFrames({ interval, framesHash: content.framesHash }, start, end);
-    if (content.kind === "missing") this.#noteMissingInterval(interval, content.reason);
-    this.#deliverAfter(intervalEndMs(interval, intervalMs), signed, onReading);
-  }
-
-  #mustJoinGap(interval: IntervalIndex, content: ReadingDraft["content"]): boolean {
-    if (this.#steppedIn === null || content.kind !== "measured") return false;
-    return this.#options.counters.mustJoinGap({ interval, content, hasStep: this.#steppedIn === interval });
-  }
-
-  /** Logs a missing reading. The cause may be a different meter, so all serial numbers are read again. */
-  #noteMissingInterval(interval: IntervalIndex, reason: MissingReason): void {
-    const { intervalMs } = this.#options.genesis;
-    if (reason === "register-absent" && this.#reader.schedule.skipsBoundaries(intervalMs)) return;
-    this.#modules.logger.warn("reading.missing", { interval, reason });
-    for (const meterIndex of this.#modules.meters.keys()) this.#serials.markUnverified(meterIndex);
-  }
-
-  /**
-   * Signs a reading, or returns null if it cannot. A full outbox is not fatal: the meters keep counting, and
-   * a catch-up reading settles the energy once there is space.
-   */
-  async #sign(draft: ReadingDraft): Promise<SignedReading | null> {
-    try {
-      return await this.#modules.readings.sign(draft);
-    } catch (error) {
-      if (!isAgentError(error) || error.code !== "JOURNAL_FULL") throw error;
-      this.#modules.logger.error("reading.not-kept", error, { interval: draft.interval });
-      return null;
-    }
-  }
-
-  /** Publishes a reading once its interval has ended. The closing sample may be taken slightly earlier. */
-  #deliverAfter(endMs: UnixMs, signed: SignedReading, onReading: (signed: SignedReading) => void): void {
-    const { clock } = this.#modules;
-    const waitMs = endMs - clock.nowMs();
-    if (waitMs <= 0) return onReading(signed);
-    clock.after(Math.min(waitMs, this.#options.genesis.intervalMs), () => {
-      if (!this.#isStopped) onReading(signed);
-    });
   }
 }
