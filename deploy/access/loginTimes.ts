@@ -5,6 +5,8 @@
  * @source docs/reference/access.md, "Support"
  */
 
+import { readFileSync } from "node:fs";
+import { uptime } from "node:os";
 import { join } from "node:path";
 import { DAY_MS } from "../../agent/core/units.ts";
 import type { LoginTimes } from "../../agent/ports/remoteAccess.ts";
@@ -14,9 +16,15 @@ import { controlUnit, removePath, setEnabled } from "./system.ts";
 
 export const SUPPORT_TIMER = "edso-support.timer";
 
-/** Holds the time at which support was opened, or 0 while it is closed. Without it, the logins always work. */
+/**
+ * Holds the time at which support was opened, the id of that boot and its uptime then, or 0 while support is closed.
+ * Without it, the logins always work.
+ */
 const CHOICE = "etc/edso/support-opened";
+const BOOT_ID = "/proc/sys/kernel/random/boot_id";
 const PUBLIC_MODE = 0o644;
+/** A smaller change of the clock is not worth a write to the SD card. */
+const CLOCK_STEP_MS = 60_000;
 
 /** Returns when the logins work. `root` is the folder that stands for `/`. */
 export function loginTimes(root: string, nowMs: number): LoginTimes {
@@ -24,7 +32,7 @@ export function loginTimes(root: string, nowMs: number): LoginTimes {
   if (stored === undefined) return { kind: "always" };
 
   // A clock that was ahead when support was opened must not prolong it without limit.
-  const openedMs = Number(stored);
+  const { openedMs } = openingIn(stored, nowMs);
   const isOpen = openedMs > 0 && Math.abs(nowMs - openedMs) < DAY_MS;
   return isOpen ? { kind: "open", untilMs: openedMs + DAY_MS } : { kind: "closed" };
 }
@@ -34,7 +42,7 @@ export async function storeLoginTimes(root: string, kind: LoginTimes["kind"], no
   setEnabled(root, "enable", SUPPORT_TIMER);
 
   if (kind === "always") await removePath(join(root, CHOICE));
-  else await writeWhole(join(root, CHOICE), `${kind === "open" ? nowMs : 0}\n`, PUBLIC_MODE);
+  else await writeWhole(join(root, CHOICE), kind === "open" ? openingText(nowMs, nowMs) : "0\n", PUBLIC_MODE);
 }
 
 /** Makes the logins follow the stored choice. It can be repeated. */
@@ -47,6 +55,31 @@ export async function applyLoginTimes(root: string, nowMs: number): Promise<void
     await blockLogins(root, nowMs);
   } else await unblockLogins(root, nowMs);
 
-  if (kind !== "open") setEnabled(root, "disable", SUPPORT_TIMER);
+  if (kind === "open") await followClock(root, nowMs);
+  else setEnabled(root, "disable", SUPPORT_TIMER);
   controlUnit(root, kind === "open" ? "start" : "stop", SUPPORT_TIMER);
+}
+
+/** Corrects the stored time after the clock was set, because only that time counts after a restart. */
+async function followClock(root: string, nowMs: number): Promise<void> {
+  const { openedMs, storedMs } = openingIn(textIfAny(join(root, CHOICE)) ?? "", nowMs);
+  if (Math.abs(openedMs - storedMs) > CLOCK_STEP_MS)
+    await writeWhole(join(root, CHOICE), openingText(openedMs, nowMs), PUBLIC_MODE);
+}
+
+/** Until a restart, the uptime dates the opening, because a gateway can start with a clock that is days behind. */
+function openingIn(stored: string, nowMs: number): { readonly openedMs: number; readonly storedMs: number } {
+  const [time, bootId, uptimeMs] = stored.trim().split(" ");
+  const boot = thisBoot();
+  const storedMs = Number(time);
+  return { storedMs, openedMs: bootId === boot.id ? nowMs - boot.uptimeMs + Number(uptimeMs) : storedMs };
+}
+
+function openingText(openedMs: number, nowMs: number): string {
+  const { id, uptimeMs } = thisBoot();
+  return `${openedMs} ${id} ${uptimeMs - (nowMs - openedMs)}\n`;
+}
+
+function thisBoot(): { readonly id: string; readonly uptimeMs: number } {
+  return { id: readFileSync(BOOT_ID, "utf8").trim(), uptimeMs: Math.round(uptime() * 1_000) };
 }

@@ -46,6 +46,24 @@ export async function setLoginTimes(
 }
 
 /**
+ * Applies the choice that comes with the first password. A household that allows the logins at all times relies on no
+ * protection, so a failure of root's service must not keep it from its password. That service logs its own failure.
+ *
+ * @throws OwnerError `OWNER_LOGINS_UNCHANGED`
+ */
+export async function setFirstLoginTimes(
+  access: Pick<InstallerAccess, "remote" | "audit">,
+  kind: "always" | "closed",
+): Promise<void> {
+  try {
+    await setLoginTimes(access, kind);
+  } catch (error) {
+    const isUnchanged = error instanceof OwnerError && error.code === "OWNER_LOGINS_UNCHANGED";
+    if (!isUnchanged || kind === "closed") throw error;
+  }
+}
+
+/**
  * Ends the setup code with its sessions, any owner code, the logins of a prepared card and, unless the household keeps
  * its updates, the update keys. It can be repeated after a failure.
  *

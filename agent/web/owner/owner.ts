@@ -2,7 +2,7 @@
 
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
 import type { Audit } from "../../app/access/audit.ts";
-import { setLoginTimes } from "../../app/access/installerAccess.ts";
+import { setFirstLoginTimes } from "../../app/access/installerAccess.ts";
 import { Turns } from "../../base/turns.ts";
 import {
   deviceKeyHash,
@@ -159,7 +159,7 @@ export class Owner {
       // The logins go first, because whoever has root could read the new codes.
       if (await this.asksLoginTimes()) {
         if (loginTimes === undefined) throw new HouseholdError("PAGE_BAD_REQUEST");
-        await setLoginTimes({ remote: this.#remote, audit: this.#auditOf(address) }, loginTimes);
+        await setFirstLoginTimes({ remote: this.#remote, audit: this.#auditOf(address) }, loginTimes);
       }
 
       const credential = await this.#setPassword(password, { isOpen, recoveryHash });

@@ -173,6 +173,30 @@ test("the logins work only while support is open, which ends after a day, and th
     assert.equal([await ask("always"), blocksIn(system)], [before, { ...OPEN, hasTimer: false }]);
   }));
 
+test("support that the card has opened lasts a day, although the clock is set meanwhile", () =>
+  withCard(async (system) => {
+    const { root, ask, read, write, start } = system;
+    const tick = () => execFileSync("setpriv", commandOf("edso-support.service", root));
+    const opening = () => read("etc/edso/support-opened").trim().split(" ");
+    await ask("closed");
+    write("boot/firmware/ssh-key.pub", newSshKey(root, "successor").line);
+    start();
+
+    // The clock was a week behind at the start.
+    const [time, boot, uptime] = opening();
+    write("etc/edso/support-opened", `${Number(time) - 7 * DAY_MS} ${boot} ${uptime}\n`);
+    tick();
+    assert.equal(blocksIn(system), OPEN);
+
+    write("etc/edso/support-opened", `${opening()[0]} an-earlier-boot ${uptime}\n`);
+    tick();
+    assert.equal(blocksIn(system), OPEN, "after a restart");
+
+    write("etc/edso/support-opened", `${time} ${boot} ${Number(uptime) - DAY_MS}\n`);
+    tick();
+    assert.equal(blocksIn(system), CLOSED, "after a day of uptime");
+  }));
+
 test("a removed account stays removed when support opens, as it does for a key on the card", () =>
   withCard(async (system) => {
     const { root, ask, write, start } = system;

@@ -255,6 +255,16 @@ test("the first password of a prepared card needs a choice about the logins, and
     });
   }));
 
+test("a household that allows the logins at all times gets its first password although root's service fails", () =>
+  withTemporaryDirectory((directory) =>
+    withGateway(directory, { remoteAccess: async () => ({ kind: "failed" }) }, async (url) => {
+      const claim = { code: await ownerCommand(directory, "code"), password: PASSWORD };
+      const choices = { isOpen: false, loginTimes: "always" };
+      assert.is(await new Browser().send(url, "owner/claim", claim, choices), null);
+      assert.not.match(await readFile(join(directory, "owner/audit.log"), "utf8"), "logins-always");
+    }),
+  ));
+
 const lack = await mountLack();
 if (lack !== null) leaveOut("signing out on a full disk", lack);
 else
