@@ -80,16 +80,14 @@ else if (hasPrograms(WHAT, "chromium", PYTHON))
       // Each kind of traffic is in the recording.
       const all = [...recording.values()];
       assert.ok(all.some((flow) => flow.includes("POST /street/v1/genesis")));
+      assert.ok(recording.get(MDNS)?.includes("_edso"));
       for (const port of [8001, 8002, "400[12]"])
         assert.ok(
           [...recording.keys()].some((flow) => new RegExp(`^tcp ${port} `).test(flow)),
           `port ${port}`,
         );
 
-      // A gateway announces its own name while it waits for a street, so that the wizard can list it.
-      const others = [...recording].flatMap(([flow, bytes]) => (flow === MDNS ? [] : [bytes]));
-      assert.equal(kindsIn(others, planted), []);
-      assert.equal(kindsIn([recording.get(MDNS)!], planted), ["gateway name"]);
+      assert.equal(kindsIn(all, planted), []);
       console.log(`searched ${Buffer.concat(all).length} bytes in ${all.length} flows`);
 
       // The same search finds them on localhost, where the web UI uses plain HTTP. It encrypts only passwords and codes there.

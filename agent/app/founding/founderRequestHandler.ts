@@ -1,6 +1,6 @@
 /**
  * Handles requests from a founding gateway that wants to add this gateway to a street. Only a client that has
- * proved that it knows the setup code learns anything about the home, or can change anything.
+ * proved that it knows the setup code learns more than the name of the home, or can change anything.
  */
 
 import { readFile } from "node:fs/promises";
@@ -38,6 +38,7 @@ import { keepOwnFounder, readHomes, readOwnFounder } from "./foundingFiles.ts";
 import { isLocalAddress } from "./localAddress.ts";
 import { genesisPath, householdOf, isInStreet, type OwnGateway } from "./ownGateway.ts";
 import { renewEnrolment } from "./renewEnrolment.ts";
+import { nameResponse } from "./waitingName.ts";
 import {
   encodeRefusal,
   MAX_CARRIED_GENESIS_BYTES,
@@ -113,6 +114,8 @@ export class FounderRequestHandler {
     try {
       if (!mayReach(remote)) throw new Refused("STRANGER");
       switch (question) {
+        case "name":
+          return answer(await this.#name(body));
         case "hello":
           return answer(await this.#hello(body));
         case "code":
@@ -132,6 +135,19 @@ export class FounderRequestHandler {
       logger.info("founding.refused", { question, refusal, remote });
       return { status: REFUSED_STATUS, body: encodeRefusal(refusal, seconds) };
     }
+  }
+
+  /** Gives the home's name for the founder's list, for as long as this gateway announces that it waits. */
+  async #name(body: Uint8Array): Promise<Uint8Array> {
+    const { gateway } = this.#options;
+    const hello = accepted(readHello(body));
+    const household = await householdOf(gateway);
+    if (household === null) throw new Refused("NO_HOUSEHOLD");
+    if (isInStreet(gateway)) throw new Refused("IN_STREET");
+
+    const response = nameResponse(household.enrolment.body.name, hello, gateway);
+    if (response === null) throw new Refused("MALFORMED");
+    return response;
   }
 
   /**

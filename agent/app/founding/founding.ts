@@ -38,6 +38,7 @@ import {
 import { proveCode } from "./proveCode.ts";
 import { renewEnrolment } from "./renewEnrolment.ts";
 import { signStreetGenesis } from "./streetGenesis.ts";
+import { withPrivateNames } from "./waitingName.ts";
 
 const SEED_BYTES = 32;
 
@@ -53,7 +54,9 @@ export type FoundingWithDelivery = Founding & {
 };
 
 /** Creates the founding operations for this gateway. */
-export function foundingOf(options: FoundingOptions): FoundingWithDelivery {
+export function foundingOf(given: FoundingOptions): FoundingWithDelivery {
+  const options = { ...given, neighbourhood: withPrivateNames(given) };
+
   // Run operations one at a time, so that if a button is pressed twice, the second request sees the result of
   // the first.
   const turns = new Turns();

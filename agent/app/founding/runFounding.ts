@@ -12,6 +12,7 @@ import { foundingOf } from "./founding.ts";
 import type { FoundingOptions } from "./foundingOptions.ts";
 import { householdOf, isInStreet } from "./ownGateway.ts";
 import { streetServer } from "./serveStreet.ts";
+import { withPrivateNames } from "./waitingName.ts";
 
 /** The founding dependencies, and the port of the web server. */
 export type RunOptions = FoundingOptions & { readonly clock: Clock; readonly port: number };
@@ -39,7 +40,8 @@ const CHECK_EVERY_MS = 5_000;
 
 /** Starts the founding tasks. */
 export function runFounding(options: RunOptions): RunningFounding {
-  const { gateway, neighbourhood, logger, clock, port } = options;
+  const { gateway, logger, clock, port } = options;
+  const neighbourhood = withPrivateNames(options);
   const founding = foundingOf(options);
   const answering = new FounderRequestHandler(options);
   const look = async (): Promise<void> => {

@@ -40,7 +40,15 @@ export type Note = {
 
 /** The type of a note. The encryption is bound to this string, so the values must never change. */
 export type NoteKind =
-  "code known" | "enrolled" | "renew" | "renewed" | "terms" | "terms seen" | "genesis" | "genesis kept";
+  | "name"
+  | "code known"
+  | "enrolled"
+  | "renew"
+  | "renewed"
+  | "terms"
+  | "terms seen"
+  | "genesis"
+  | "genesis kept";
 
 /** The keys from one run: one to prove knowledge of the setup code, and one for all later notes. */
 export type PairingKeys = { readonly proof: Uint8Array; readonly notes: Uint8Array };
