@@ -22,7 +22,7 @@ export const ACCOUNTS = {
   BILL_OVERLAPS: { exit: 65, what: "the period covers only part of a bill that was already issued", next: "choose a period that includes all of that bill or none of it" },
   BOOKS_BUSY: { exit: 75, what: "another GridAdmin transaction was submitted first", next: "run the same command again after the next block" },
   BOOKS_DIFFER: { exit: 65, what: "the daily summaries do not add up to the balances in the ledger", next: "move accounts/sheets out of the data directory so that edso rebuilds it; if the error persists, run `edso ledger verify`" },
-  BOOKS_GONE: { exit: 66, what: "this gateway no longer has the account data for that time", next: "choose a later time or a midnight; post older amounts manually with `edso site book`" },
+  BOOKS_GONE: { exit: 66, what: "this gateway no longer has the account data for that time", next: "choose a later time; on a site, choose a midnight, or post older amounts manually with `edso site book`" },
   BOOKS_NO_SITE: { exit: 65, what: "this ledger has no metering points", next: "run `edso site import`, start the gateway and wait for its first block; for a street, use `edso street households`, `edso bill` and `edso pay` instead" },
   BOOKS_UNCONFIRMED: { exit: 77, what: "the action was not confirmed, so nothing was signed", next: "run the command again and answer y, or pass --yes" },
   BOOKS_UNREADABLE: { exit: 65, what: "a block or state in the site's ledger cannot be read", next: "try again; if the error persists, run `edso ledger verify`" },

@@ -11,7 +11,7 @@ import { centsIn } from "../../app/accounts/document/billDocument.ts";
 import { streetMoveText } from "../../app/accounts/history/entryTexts.ts";
 import { localText } from "../../app/accounts/site/siteAccounts.ts";
 import { withRatesOf } from "../../app/accounts/street/convertedDifferences.ts";
-import { type PartSums, sumParts } from "../../app/accounts/street/periodCharges.ts";
+import { assertHeld, type PartSums, sumParts } from "../../app/accounts/street/periodCharges.ts";
 import { assertSettled } from "../../app/accounts/street/planStreetBills.ts";
 import { householdOf, type StreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
 import { streetFigures } from "../../app/accounts/street/streetFigures.ts";
@@ -50,12 +50,7 @@ async function check(session: StreetSession, path: string): Promise<void> {
   const households = withMoves(own.households, bill.moves ?? [], own.genesis.intervalMs);
   const street = { ...own, households, settings: { ...own.settings, digits: bill.style.digits } };
   const household = householdOf(street, bill.account);
-  const { intervalMs } = street.genesis;
-  const period = {
-    from: intervalIndex(bill.figures.fromMs / intervalMs),
-    to: intervalIndex(bill.figures.toMs / intervalMs),
-  };
-  assertSettled(street, period);
+  const period = checkablePeriod(street, bill);
   const posted = (await paymentsFrom(street, period.from)).filter(
     ({ account }) => account === household.account,
   );
@@ -86,6 +81,22 @@ async function check(session: StreetSession, path: string): Promise<void> {
   if (differing.length > 0)
     throw new TreasuryError("BILL_DIFFERS", { why: `these differ from the ledger: ${differing.join(", ")}` });
   printLines(session, verdictLines(street, bill, differences));
+}
+
+/** Returns the bill's period, if this gateway has all of its blocks. */
+function checkablePeriod(street: StreetAccounts, { figures }: Bill) {
+  const { intervalMs } = street.genesis;
+  const period = {
+    from: intervalIndex(figures.fromMs / intervalMs),
+    to: intervalIndex(figures.toMs / intervalMs),
+  };
+  assertSettled(street, period);
+  assertHeld(
+    street,
+    period.from,
+    "check the bill on the deputy's gateway, which `edso street treasurer` names",
+  );
+  return period;
 }
 
 /** @param differences what the final settlement has added to the balance in the bill's period */

@@ -199,6 +199,9 @@ test("issued bills, their open amounts and a correction of the address need no b
         (await edso("bill 2 --draft --from 2026-01-06 --to 2026-01-07".split(" "))).error,
         "BOOKS_GONE",
       );
+      const checked = join(directory, "checked.json");
+      await writeFile(checked, JSON.stringify(issued[1]));
+      assert.match((await edso(["street", "check-bill", checked])).error, /deputy's\s+gateway.*BOOKS_GONE/s);
       assert.equal(
         await bills(period),
         issued.map((bill) => ({ ...bill, standing: "issued" })),

@@ -94,11 +94,11 @@ export async function sumParts(
   observe?: (block: FinalBlock) => void,
 ): Promise<{ readonly sums: readonly PartSums[]; readonly dues: Dues; readonly streetDifferences: bigint }> {
   const { ledger } = street;
-  if (!isHeld(street, period.from))
-    throw new BillingError("BOOKS_GONE", {
-      why: msg`this gateway's blocks begin on ${localText(street, ledger.base.nextInterval)}`,
-      fix: msg`choose a later --from, or wait until the gateway has fetched the earlier blocks from its neighbours`,
-    });
+  assertHeld(
+    street,
+    period.from,
+    msg`choose a later --from, or wait until the gateway has fetched the earlier blocks from its neighbours`,
+  );
   const first = await openingState(ledger, period.from);
   const dues = openDues(period, first.money);
   const blocks = await billedBlocks(street);
@@ -124,6 +124,14 @@ export async function sumParts(
 /** Returns true if this gateway has the blocks from an interval on. */
 export function isHeld({ ledger: { base } }: ReadAccounts, from: number): boolean {
   return base.height === 0 || from >= base.nextInterval;
+}
+
+/** @throws BillingError `BOOKS_GONE` with the advice `fix`, if this gateway lacks the blocks from an interval on */
+export function assertHeld(street: ReadAccounts, from: number, fix: string): void {
+  if (isHeld(street, from)) return;
+
+  const why = msg`this gateway's blocks begin on ${localText(street, street.ledger.base.nextInterval)}`;
+  throw new BillingError("BOOKS_GONE", { why, fix });
 }
 
 function emptySums(
