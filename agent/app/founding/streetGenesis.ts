@@ -9,6 +9,7 @@ import { periodRange } from "../../core/membership/constitution.ts";
 import { CONTRACTS } from "../../core/membership/contracts.ts";
 import type { Enrolment } from "../../core/membership/enrolment.ts";
 import { encodeGenesis, type GenesisBody, INTERVAL_RANGE_MS } from "../../core/membership/genesis.ts";
+import { newStreetSeed } from "../../core/membership/keepDays.ts";
 import { readGenesis } from "../../core/membership/readGenesis.ts";
 import { intervalAt, laterInterval } from "../../core/metering/interval.ts";
 import type { Verify } from "../../core/signature.ts";
@@ -52,16 +53,17 @@ export async function signStreetGenesis(order: GenesisInputs): Promise<Uint8Arra
     firstInterval: laterInterval(intervalAt(nowMs, intervalMs), 1),
   };
   const policy = terms.firstPolicy?.(street);
+  const policies = policy === undefined ? [] : [await signPolicy(admin, policy)];
   const body: GenesisBody = {
     ...street,
     gridAdminKey: admin.publicKey,
     regulatorKey: terms.regulatorKey ?? admin.publicKey,
-    seed,
+    seed: newStreetSeed(seed, policies),
     timeLapse: 1,
     termMax: TERM_MAX,
     members,
     contracts: CONTRACTS,
-    policies: policy === undefined ? [] : [await signPolicy(admin, policy)],
+    policies,
     ...constitutionOf(terms, intervalMs),
     ...(terms.records && { records: terms.records }),
   };

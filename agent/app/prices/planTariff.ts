@@ -16,7 +16,6 @@ import {
 } from "../../config/policy/tariffRequest.ts";
 import { TARIFF_PERIOD_MS, tariffOffsets } from "../../config/policy/utcOffsets.ts";
 import { currentWeek, requestedWeek } from "../../config/policy/weeklyPrices.ts";
-import { daysOf } from "../../core/ledger/chain/retention.ts";
 import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
@@ -71,18 +70,18 @@ export function newTariffStreet(
   { microgridId, intervalMs, mode, firstInterval }: NewStreet,
   isSite = false,
 ): TariffStreet {
-  return { microgridId, intervalMs, mode, isSite, firstInterval, earliest: firstInterval, deployed: [] };
+  return { microgridId, intervalMs, mode, isSite, isNew: true, earliest: firstInterval, deployed: [] };
 }
 
 /**
  * Returns the `keepDays` of a policy that starts at `from` and whose signer has named none. A street keeps what it has,
- * unless these are its first prices and it is too young to lose a block by the shortest retention.
+ * and a genesis names the shortest retention, so that gateways of release 0.5.0 follow it too.
  */
 export function keepDaysFor(street: TariffStreet, from: number): number | undefined {
-  const { deployed, isSite, firstInterval = 0, earliest, intervalMs } = street;
+  const { deployed, isSite, isNew } = street;
   if (deployed.length > 0) return policyBefore(street, from)?.keepDays;
   if (isSite) return BILLING_KEEP_DAYS;
-  return daysOf(earliest - firstInterval, intervalMs) < KEEP_DAYS.least ? KEEP_DAYS.least : undefined;
+  return isNew ? KEEP_DAYS.least : undefined;
 }
 
 /** Returns the first interval in which prices that are signed in the next few minutes can start. */

@@ -6,7 +6,7 @@ import { hasCommunities } from "../../config/policy/sharingTerms.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
-import { KEEP_DAYS } from "../../core/membership/keepDays.ts";
+import { defaultKeepDays, KEEP_DAYS } from "../../core/membership/keepDays.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import { choiceOf, isCommunity } from "../../core/membership/sharing.ts";
 import type { Signing } from "../admin/signingStreet.ts";
@@ -64,6 +64,24 @@ export async function inheritedKeepDays(
   return street === null ? undefined : keepDaysFor(street, first?.from ?? 0);
 }
 
+/**
+ * Refuses a policy that was signed without the street at hand, if its lack of `keepDays` would take the street back to
+ * the shortest retention.
+ *
+ * @throws AppError `POLICY_REFUSED`
+ */
+export async function refuseUnnamedRetention(path: string, policy: Policy, signing: Signing): Promise<void> {
+  if (policy.keepDays !== undefined || defaultKeepDays(signing.context.genesis) > KEEP_DAYS.least) return;
+
+  const keptBefore = (await inheritedKeepDays([policy], signing)) ?? KEEP_DAYS.least;
+  if (keptBefore > KEEP_DAYS.least)
+    throw new AppError("POLICY_REFUSED", {
+      path,
+      why: `${path} has no keepDays, so blocks would be kept for ${KEEP_DAYS.least} days instead of ${keptBefore}`,
+      fix: `add keepDays: ${keptBefore} to the policy file, and have it signed again`,
+    });
+}
+
 /** Returns what the signer should know about the street's policies that these replace. */
 export async function replacementLines(
   compiled: readonly Policy[],
@@ -80,8 +98,9 @@ export async function replacementLines(
     ({ from, to }) => from < last.to && first.from < to,
   );
   const endsDated = overlapped.some(({ tariff }) => tariff?.dated) && !first.tariff?.dated;
-  const keepDays = first.keepDays ?? KEEP_DAYS.usual;
-  const keptBefore = keepDaysFor(street, first.from) ?? KEEP_DAYS.usual;
+  const byDefault = defaultKeepDays(signing.context.genesis);
+  const keepDays = first.keepDays ?? byDefault;
+  const keptBefore = keepDaysFor(street, first.from) ?? byDefault;
   return [
     ...overlapped.map(({ version }) => `This replaces policy ${version}, which does not resume afterwards.`),
     ...[...moneyWarnings(first, street), ...followerWarnings(last, street)].map(({ says }) => says),

@@ -129,7 +129,6 @@ export function expectedStreet(street: TariffStreet, genesis: GenesisBody, info:
   return {
     ...street,
     isSite: street.isSite || isNewSite,
-    firstInterval: genesis.firstInterval,
     earliest,
     deployed,
   };

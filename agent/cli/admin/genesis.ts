@@ -21,6 +21,7 @@ import {
   type GridMode,
   INTERVAL_RANGE_MS,
 } from "../../core/membership/genesis.ts";
+import { newStreetSeed } from "../../core/membership/keepDays.ts";
 import { readGenesis } from "../../core/membership/readGenesis.ts";
 import { recordOfferLines, recordOfferOf } from "../../core/membership/recordOffer.ts";
 import { intervalAt, laterInterval } from "../../core/metering/interval.ts";
@@ -139,7 +140,7 @@ async function signGenesis(
     microgridId: flags.street,
     gridAdminKey: admin.publicKey,
     regulatorKey: regulatorKeyOf(flags, admin, dependencies),
-    seed: Uint8Array.from(randomBytes(SEED_BYTES)),
+    seed: newStreetSeed(Uint8Array.from(randomBytes(SEED_BYTES)), policies),
     mode: flags.mode,
     members,
     contracts: CONTRACTS,

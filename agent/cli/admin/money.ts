@@ -3,7 +3,7 @@
 import { Command } from "commander";
 import type { Signing } from "../../app/admin/signingStreet.ts";
 import { AppError } from "../../app/failures/appError.ts";
-import { replacementLines } from "../../app/prices/policySequence.ts";
+import { refuseUnnamedRetention, replacementLines } from "../../app/prices/policySequence.ts";
 import { fromHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
@@ -63,6 +63,7 @@ async function deploy(path: string, flags: AdminFlags, dependencies: CliDependen
       : `${verdict.code} ${verdict.detail ?? ""}`.trim();
   if (why !== null) throw new AppError("POLICY_REFUSED", { path, why: `${path}: ${why}` });
   const { policy } = signed;
+  await refuseUnnamedRetention(path, policy, signing);
   const warnings = await replacementLines([policy], signing);
   const decision = policyDecision(signing, policy, { kind: "policy", signed });
   const street = { ...signing.context.genesis, isSite: false };

@@ -11,7 +11,6 @@ import { pricesOf } from "../../config/policy/policyRules.ts";
 import type { PolicyFile } from "../../config/policy/policySchema.ts";
 import { encode } from "../../core/codec.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
-import { KEEP_DAYS } from "../../core/membership/keepDays.ts";
 import { cborSignedPolicy, MAX_POLICIES, type Policy } from "../../core/membership/policy.ts";
 import { policyFault } from "../../core/membership/validatePolicy.ts";
 import { keyOf } from "../../input/configError.ts";
@@ -91,7 +90,7 @@ async function signAndSubmit(
   const { compiled } = checkedPolicy(path);
   const street = await signingOf(flags, dependencies);
   const keepDays = await inheritedKeepDays(compiled, street);
-  const checked = checkedPolicy(path, () => keepDays);
+  const checked = checkedPolicy(path, keepDays);
   refuseUnfit(path, checked, street);
   await refuseOutOfSequence(path, checked.file, street);
   const warnings = [...checked.warnings, ...(await replacementLines(checked.compiled, street))];
@@ -129,14 +128,11 @@ function refuseUnfit(path: string, { file, compiled }: Checked, { context: { gen
  * Reads and compiles a policy file, and validates each policy on its own. Only the ledger can check whether
  * they follow on from the deployed policies.
  *
- * @param keepDaysOf gives the retention if the file names none. By default, version 1 counts as a new street's.
+ * @param keepDays the retention if the file names none
  */
-export function checkedPolicy(
-  path: string,
-  keepDaysOf = ({ version }: PolicyFile): number | undefined => (version === 1 ? KEEP_DAYS.least : undefined),
-): Checked {
+export function checkedPolicy(path: string, keepDays?: number): Checked {
   const { file: written, text } = readPolicyFile(path);
-  const file = { ...written, keepDays: written.keepDays ?? keepDaysOf(written) };
+  const file = { ...written, keepDays: written.keepDays ?? keepDays };
   const compiled = compilePolicy(file);
   for (const policy of compiled) {
     const fault = policyFault(policy);

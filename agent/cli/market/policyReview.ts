@@ -14,7 +14,6 @@ import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
 import { zoneFault } from "../../core/market/biddingZones.ts";
 import { coinsWithUnit, microCoinsOf, shortCoins } from "../../core/market/coins.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
-import { KEEP_DAYS } from "../../core/membership/keepDays.ts";
 import { NETTING_HOURS } from "../../core/membership/policy.ts";
 import { isCommunity } from "../../core/membership/sharing.ts";
 import { MINUTES_PER_WEEK } from "../../core/membership/tariff.ts";
@@ -148,7 +147,10 @@ function termRows(file: PolicyFile): Rows {
     ],
     ...(file.gap === undefined ? [] : [["main meter", `metering difference rule: ${file.gap}`]]),
     ["on expiry", `${AFTER_END_TEXTS[file.afterEnd ?? "repeat"]} (protocol version ${SINCE.policiesRunOn}+)`],
-    ["ledger", `full blocks are kept for ${file.keepDays ?? KEEP_DAYS.usual} days`],
+    [
+      "ledger",
+      `full blocks are kept for ${file.keepDays === undefined ? "the street's default time" : `${file.keepDays} days`}`,
+    ],
   ];
 }
 

@@ -215,7 +215,7 @@ function pricesIn(
   { intervalMs, firstInterval }: Terms,
   { terminal }: MeterDependencies,
 ): readonly Policy[] {
-  const { file, compiled, warnings } = checkedPolicy(path, () => BILLING_KEEP_DAYS);
+  const { file, compiled, warnings } = checkedPolicy(path, BILLING_KEEP_DAYS);
   if (file.microgrid !== site || file.intervalSeconds * 1_000 !== intervalMs)
     throw new AppError("POLICY_REFUSED", {
       why: `${path} is for ${file.microgrid}, with intervals of ${file.intervalSeconds} s`,

@@ -254,7 +254,7 @@ export const policyFileSchema = z.strictObject({
     .max(KEEP_DAYS.most)
     .optional()
     .meta({
-      description: `How long gateways keep complete blocks. A new street keeps ${KEEP_DAYS.least} days, and a later policy that is signed at a gateway keeps the street's value. Requires protocol version ${SINCE.keepDays}.`,
+      description: `How long gateways keep complete blocks. A policy that is signed at a gateway keeps the street's value. Otherwise, the street's default applies, which is ${KEEP_DAYS.least} days for a new street. Requires protocol version ${SINCE.keepDays}.`,
       unit: "days",
     }),
   afterEnd: z

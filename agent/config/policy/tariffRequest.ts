@@ -63,8 +63,8 @@ export type TariffStreet = Pick<GenesisBody, "microgridId" | "intervalMs" | "mod
   readonly isSite: boolean;
   /** The first interval in which new prices can start. */
   readonly earliest: IntervalIndex;
-  /** The street's first interval. Absent if it is not known. */
-  readonly firstInterval?: IntervalIndex;
+  /** True while the street's genesis is being written. */
+  readonly isNew?: boolean;
   /** The signed policies in the ledger state. A new street has none. */
   readonly deployed: readonly Policy[];
   /** The protocol version in force. Absent for a new street with the newest one. */

@@ -7,7 +7,6 @@
 import { greatest } from "../integers.ts";
 import type { MemberId } from "../membership/address.ts";
 import type { GenesisBody } from "../membership/genesis.ts";
-import { KEEP_DAYS } from "../membership/keepDays.ts";
 import type { Policy, PriceStep, SignedPolicy } from "../membership/policy.ts";
 import type { RosterMember } from "../membership/roster.ts";
 import type { PolicyTariff } from "../membership/tariff.ts";
@@ -125,11 +124,11 @@ export function stillDeployed(
 /**
  * Returns for how many days complete blocks are kept, according to the policy that began last, or else the
  * first future one. A policy still counts after it has ended, so that a late successor does not cause the
- * street to lose blocks.
+ * street to lose blocks. Returns undefined if the street's default applies.
  */
-export function keptDays(policies: readonly SignedPolicy[], interval: IntervalIndex): number {
+export function keptDays(policies: readonly SignedPolicy[], interval: IntervalIndex): number | undefined {
   const inOrder = sortedByStart(policies);
-  return (inOrder.findLast(({ from }) => from <= interval) ?? inOrder[0])?.keepDays ?? KEEP_DAYS.usual;
+  return (inOrder.findLast(({ from }) => from <= interval) ?? inOrder[0])?.keepDays;
 }
 
 /**

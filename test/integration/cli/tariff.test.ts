@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { ShownTariffView } from "../../../agent/api/printed/tariff.ts";
+import { newStreetSeed } from "../../../agent/core/membership/keepDays.ts";
 import { pricesState } from "../../../agent/web/prices/changePrices.ts";
 import type { PriceModules } from "../../../agent/web/prices/priceModules.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
@@ -220,7 +221,7 @@ test("a policy file replaces those prices, and is told its version and the stree
     assert.is((await edso(["policy", "check", path, "--json"])).json().creditDays, 4);
     assert.match(
       (await sign()).out,
-      /EUR per kWh.*kept for 60 days.*only about 4 days.*replaces policy 1.*now counts/s,
+      /EUR per kWh.*kept for the street's default time.*only about 4 days.*replaces policy 1.*now counts/s,
     );
     await office.street.pass(2, {});
     assert.match(
@@ -237,6 +238,24 @@ test("a policy file replaces those prices, and is told its version and the stree
     await office.street.pass(2, {});
     await write({ version: "4", currency: "CHF", supplierPaidBy: "homes", keepDays: "60" });
     assert.match((await sign()).out, /60 days\s+instead\s+of\s+90/);
+  }));
+
+test("a file that is signed elsewhere cannot take a new street back to 60 days without naming them", () =>
+  withOffice({ ...STREET, amendGenesis: ({ seed }) => ({ seed: newStreetSeed(seed, []) }) }, async (office) => {
+    const path = office.file("policy.yaml");
+    const deploy = async (version: string, changes = {}) => {
+      const terms = { intervalSeconds: "60", currency: "EUR", supplierPaidBy: "homes", version, ...changes };
+      await writeFile(path, policyFileText(terms));
+      await edso(["policy", "sign", path, ...KEYS.slice(2), "--out", office.file("signed")]);
+      const signed = office.file(`signed-${version}.cbor`);
+      const { error } = await run(office, ["admin", "policy", signed, ...KEYS.slice(0, 2), "--yes"]);
+      await office.street.pass(2, {});
+      return error;
+    };
+
+    assert.is(await deploy("1"), "");
+    assert.is(await deploy("2", { keepDays: "90" }), "");
+    assert.match(await deploy("3"), /60 days\s+instead\s+of\s+90.*add keepDays: 90/s);
   }));
 
 test("a community has no credit limit, keeps its answer, and refuses terms that contradict it", () =>

@@ -6,8 +6,10 @@
  */
 
 import { keptDays } from "../../market/policy.ts";
+import { defaultKeepDays } from "../../membership/keepDays.ts";
 import { DAY_MS, type IntervalIndex } from "../../units.ts";
 import type { BlockHeader } from "../blocks/block.ts";
+import type { LedgerContext } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
 
 /** Bytes on disk, and the number of days that they cover. */
@@ -21,8 +23,9 @@ export type StorageUsage = {
   readonly statements: Usage;
 };
 
-/** What a gateway adds to the policy's retention period. */
+/** What decides the retention period besides the policy. */
 export type Retention = {
+  readonly context: Pick<LedgerContext, "genesis">;
   /** The most intervals that one later block adds to the age of a block. */
   readonly agePerBlock?: number;
   /** Returns the fewest days of blocks to keep, whatever the policy says. */
@@ -49,8 +52,9 @@ export function daysOf(intervals: number, intervalMs: number): number {
 }
 
 /** Returns the number of days for which blocks are kept, according to the state after the head. */
-export function keptDaysAt(head: LedgerState, { leastKeptDays }: Retention): number {
-  return Math.max(keptDays(head.policies, head.nextInterval), leastKeptDays?.() ?? 0);
+export function keptDaysAt(head: LedgerState, { context, leastKeptDays }: Retention): number {
+  const ofStreet = keptDays(head.policies, head.nextInterval) ?? defaultKeepDays(context.genesis);
+  return Math.max(ofStreet, leastKeptDays?.() ?? 0);
 }
 
 /**

@@ -24,12 +24,14 @@ import {
 } from "../../../../../agent/config/stored/recordConsentFiles.ts";
 import { toHex } from "../../../../../agent/core/bytes.ts";
 import { decode, encode } from "../../../../../agent/core/codec.ts";
+import { keptDaysAt } from "../../../../../agent/core/ledger/chain/retention.ts";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
 import {
   MAX_TRANSACTION_BYTES,
   signedTransaction,
 } from "../../../../../agent/core/ledger/state/transaction.ts";
 import { confirms } from "../../../../../agent/core/ledger/state/treasurerConfirmation.ts";
+import { memberIdOf } from "../../../../../agent/core/membership/address.ts";
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { unpack } from "../../../../../agent/core/membership/enclosure.ts";
 import { enrolledMember } from "../../../../../agent/core/membership/enrolment.ts";
@@ -298,6 +300,39 @@ test("when two gateways found a street at once, neither accepts the other until 
     await confirm(first, second);
     await confirm(first, fourth);
     assert.is((await first.running.founding.createStreet(LINDENWEG, PASSPHRASE)).members.length, 4);
+  }));
+
+test("a waiting home announces no name, and is listed by its name all the same", () =>
+  onNetwork(async ({ add, board }) => {
+    const founder = await add("haus1");
+    await add("haus2");
+    const announced = await board.neighbourhood().seen();
+    assert.equal(
+      announced.map(({ name }) => name.includes("haus")),
+      [false, false],
+    );
+
+    // A gateway of release 0.5.0 announces its name, and one that does not answer keeps its placeholder.
+    const stranger = (seed: number) => memberIdOf(publicKeyOf(new Uint8Array(32).fill(seed)));
+    const server = createServer((_, response) => response.writeHead(404).end()).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const { port } = server.address() as { port: number };
+    board.neighbourhood().announce({ name: "older", member: stranger(1), port });
+    board.neighbourhood().announce({ name: "edso-0123456789ab", member: stranger(2), port });
+    const listed = await founder.running.founding.neighbours().finally(() => server.close());
+    assert.equal(
+      listed.map(({ name }) => name),
+      ["edso-0123456789ab", "haus2", "older"],
+    );
+  }));
+
+test("a street without prices keeps 60 days", () =>
+  onNetwork(async ({ add }) => {
+    const founder = await add("haus1");
+    await confirm(founder, await add("haus2"));
+    await founder.running.founding.createStreet(LINDENWEG, PASSPHRASE);
+    const context = await readGenesisFile(join(founder.directory, "genesis.cbor"), verify);
+    assert.is(keptDaysAt(genesisState(context), { context }), 60);
   }));
 
 test("a neighbour that is off when the street begins gets the genesis once it is back", () =>

@@ -52,14 +52,13 @@ test("the first policy has the documented defaults, and warns only that sharing 
   assert.equal([first.isUnanswered, ofSite.isUnanswered], [true, false]);
 });
 
-test("first prices set 60 days only while the street is too young to lose a block by them, and later ones change nothing", () => {
-  const aged = (days: number) => ({ firstInterval: intervalIndex(NEW_STREET.earliest - days * 96) });
+test("only the prices in a genesis name 60 days, and later ones keep what the street has", () => {
   assert.equal(
-    [0, 59, 60].map((days) => planned(EURO_REQUEST, [], aged(days)).keepDays),
-    [60, 60, undefined],
+    [true, false].map((isNew) => planned(EURO_REQUEST, [], { isNew }).keepDays),
+    [60, undefined],
   );
-  assert.is(planned(EURO_REQUEST, [EURO], aged(1)).keepDays, undefined);
-  assert.is(planned(EURO_REQUEST, [{ ...EURO, keepDays: 90 }], aged(1)).keepDays, 90);
+  assert.is(planned(EURO_REQUEST, [EURO]).keepDays, undefined);
+  assert.is(planned(EURO_REQUEST, [{ ...EURO, keepDays: 90 }]).keepDays, 90);
 });
 
 test("prices in cents, per MWh or with a decimal comma give the same policy", () => {

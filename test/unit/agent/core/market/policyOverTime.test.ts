@@ -12,7 +12,6 @@ import {
   stillDeployed,
 } from "../../../../../agent/core/market/policy.ts";
 import { policiesOver, policiesUnder } from "../../../../../agent/core/market/runOn.ts";
-import { KEEP_DAYS } from "../../../../../agent/core/membership/keepDays.ts";
 import type { Policy, SignedPolicy } from "../../../../../agent/core/membership/policy.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
 import { testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
@@ -120,7 +119,7 @@ test("blocks are kept as long as the policy that began last says, or else the fi
     [0, 29, 30, 99].map((interval) => keptDays(deployed, at(interval))),
     [60, 60, 70, 70],
   );
-  assert.is(keptDays([], at(0)), KEEP_DAYS.usual);
+  assert.is(keptDays([], at(0)), undefined);
 });
 
 test("a meter is believed up to four times the connection's rating, and at least up to 100 kW", () => {

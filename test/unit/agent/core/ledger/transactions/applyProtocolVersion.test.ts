@@ -172,7 +172,6 @@ test("blocks are kept as long as the latest policy says, even after it has ended
     [5, 19, 20].map((at) => keptDays(policies, intervalIndex(at))),
     [3_650, 3_650, 60],
   );
-  assert.is(keptDays([], FIRST_INTERVAL), 400);
   assert.equal(policyFault(keeping(10, 59).policy), reject("POLICY_RANGE", "keepDays"));
 });
 
