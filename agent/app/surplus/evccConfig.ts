@@ -3,7 +3,8 @@
  *
  * @source evcc: `sitePower` in core/site.go subtracts an `aux` meter's power, so a positive value adds to the
  *   surplus; `collectMeters` there counts a failed read as zero; tariff/tariff.go reads `forecast` as JSON text;
- *   core/metrics/collector.go records the energy of meters; plugin/http.go reads `insecure`, and takes no certificate (commit bf828a75)
+ *   core/metrics/collector.go records the energy of meters; plugin/http.go reads `insecure`, and takes no
+ *   certificate (commit bf828a75)
  */
 
 /** What the configuration depends on. */

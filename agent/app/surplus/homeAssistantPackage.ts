@@ -2,7 +2,8 @@
  * A Home Assistant package that runs one switched device on the street's surplus, with the times of the
  * gateway's own relay.
  *
- * @source Home Assistant, components/rest_command and components/template/binary_sensor.py
+ * @source Home Assistant, components/rest_command and components/template/binary_sensor.py. The first takes no
+ *   certificate (commit 6875193c).
  */
 import { entitySlug, sensorEntityId } from "../../core/surplus/deviceNames.ts";
 import { RELAY_TIMES, START_DELAY_MS, STOP_DELAY_MS } from "../../core/surplus/relayRule.ts";

@@ -1,4 +1,6 @@
 /** A street's accounts after returns, moves, changed settings and pruning. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
@@ -180,7 +182,7 @@ test("a fee and adjustments are taxed lines, and reach the ledger with the payme
 
 test("issued bills, their open amounts and a correction of the address need no blocks", () =>
   withTreasurer(
-    async ({ ok, edso, bills, items, state, billed: { street } }) => {
+    async ({ ok, edso, bills, items, state, directory, billed: { street } }) => {
       const period = "--all --from 2026-01-01 --to 2026-01-06";
       const issued = await bills(period);
       const head = state();

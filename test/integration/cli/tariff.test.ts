@@ -241,22 +241,31 @@ test("a policy file replaces those prices, and is told its version and the stree
   }));
 
 test("a file that is signed elsewhere cannot take a new street back to 60 days without naming them", () =>
-  withOffice({ ...STREET, amendGenesis: ({ seed }) => ({ seed: newStreetSeed(seed, []) }) }, async (office) => {
-    const path = office.file("policy.yaml");
-    const deploy = async (version: string, changes = {}) => {
-      const terms = { intervalSeconds: "60", currency: "EUR", supplierPaidBy: "homes", version, ...changes };
-      await writeFile(path, policyFileText(terms));
-      await edso(["policy", "sign", path, ...KEYS.slice(2), "--out", office.file("signed")]);
-      const signed = office.file(`signed-${version}.cbor`);
-      const { error } = await run(office, ["admin", "policy", signed, ...KEYS.slice(0, 2), "--yes"]);
-      await office.street.pass(2, {});
-      return error;
-    };
+  withOffice(
+    { ...STREET, amendGenesis: ({ seed }) => ({ seed: newStreetSeed(seed, []) }) },
+    async (office) => {
+      const path = office.file("policy.yaml");
+      const deploy = async (version: string, changes = {}) => {
+        const terms = {
+          intervalSeconds: "60",
+          currency: "EUR",
+          supplierPaidBy: "homes",
+          version,
+          ...changes,
+        };
+        await writeFile(path, policyFileText(terms));
+        await edso(["policy", "sign", path, ...KEYS.slice(2), "--out", office.file("signed")]);
+        const signed = office.file(`signed-${version}.cbor`);
+        const { error } = await run(office, ["admin", "policy", signed, ...KEYS.slice(0, 2), "--yes"]);
+        await office.street.pass(2, {});
+        return error;
+      };
 
-    assert.is(await deploy("1"), "");
-    assert.is(await deploy("2", { keepDays: "90" }), "");
-    assert.match(await deploy("3"), /60 days\s+instead\s+of\s+90.*add keepDays: 90/s);
-  }));
+      assert.is(await deploy("1"), "");
+      assert.is(await deploy("2", { keepDays: "90" }), "");
+      assert.match(await deploy("3"), /60 days\s+instead\s+of\s+90.*add keepDays: 90/s);
+    },
+  ));
 
 test("a community has no credit limit, keeps its answer, and refuses terms that contradict it", () =>
   withOffice({ ...STREET, gateways: 2 }, async (office) => {
