@@ -26,7 +26,7 @@ export function defaultKeepDays({ seed }: { readonly seed: Uint8Array }): number
 }
 
 /** Returns a new street's seed. Its default retention is the shortest, unless one of its first policies names more. */
-export function newStreetSeed(random: Uint8Array, policies: readonly NamedKeepDays[]): Uint8Array {
+export function newStreetSeed(drawn: Uint8Array, policies: readonly NamedKeepDays[]): Uint8Array {
   const keepsLonger = policies.some(({ policy }) => (policy.keepDays ?? 0) > KEEP_DAYS.least);
-  return keepsLonger ? random : joinBytes(SHORT_RETENTION_MARK, random.subarray(SHORT_RETENTION_MARK.length));
+  return keepsLonger ? drawn : joinBytes(SHORT_RETENTION_MARK, drawn.subarray(SHORT_RETENTION_MARK.length));
 }
