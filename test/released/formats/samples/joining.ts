@@ -55,6 +55,7 @@ export const NOTE_KINDS: { readonly [Kind in NoteKind]: Kind } = {
   "terms seen": "terms seen",
   genesis: "genesis",
   "genesis kept": "genesis kept",
+  name: "name",
 };
 
 export const PAIRING_REFUSAL: { readonly refusal: StreetRefusal; readonly seconds: number } = {
