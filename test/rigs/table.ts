@@ -121,6 +121,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("--homes 5 --days 1 --notes 1 --case claims-only"),
   },
   {
+    name: "copies",
+    description: "measures the writes and the traffic of the backups' and the accounts' copies",
+    module: "rigs/copies/run.ts",
+    needs: [],
+    short: run("--months 3"),
+  },
+  {
     name: "records",
     description: "follows a load profile record from storage to erasure",
     module: "rigs/records/run.ts",

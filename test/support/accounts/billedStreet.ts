@@ -39,7 +39,7 @@ import { publicKeyOf, signMessage } from "../ledger/fixtureSignatures.ts";
 import { commitPaper, PaperHouseholds, paperLedger } from "../ledger/paperLedger.ts";
 import { signPolicy, testPolicy } from "../ledger/testPolicy.ts";
 import { euroPolicy } from "../ledger/testTariff.ts";
-import { enrolmentOf, MemoryStreet, secretKeyOf } from "../streets/memoryStreet.ts";
+import { enrolmentOf, MemoryStreet, type StreetOptions, secretKeyOf } from "../streets/memoryStreet.ts";
 
 export type BilledPlan = {
   /** The local times in Vienna at which the history begins and ends, such as `2026-03-01` or `2026-04-02 10:00`. */
@@ -65,6 +65,7 @@ export type BilledPlan = {
   readonly outdated?: string;
   /** The number of hours that a block of the history settles. The default is 24. */
   readonly hoursPerBlock?: number;
+  readonly moreModules?: StreetOptions["moreModules"];
 };
 
 /** The local times between which a gateway has no network, or no power. Its energy arrives with the block after them. */
@@ -134,7 +135,7 @@ export class BilledStreet {
       mode: "grid-tied",
       rules,
       release: (name) => (name === plan.outdated ? { newestProtocolVersion: rules } : {}),
-      moreModules: (name) => ({ treasury: this.treasuries.of(name) }),
+      moreModules: (name) => ({ treasury: this.treasuries.of(name), ...plan.moreModules?.(name) }),
       amendGenesis: () => ({
         firstInterval: earliest,
         regulatorKey: publicKeyOf(secretKeyOf("grid-admin")),

@@ -11,7 +11,7 @@ import { type BilledPlan, type BilledStreet, withBilledStreet } from "./billedSt
 
 export const MANDATE =
   "sepa details 0002 --iban AT611904300234573201 --holder Holder --mandate-id M-1 --mandate-date 2025-01-01";
-const SETTINGS =
+export const SETTINGS =
   "issuer: Test Street Association\niban: DE89370400440532013000\ncreditorId: DE98ZZZ09999999999\n";
 
 export type Desk = Awaited<ReturnType<typeof deskAt>>;

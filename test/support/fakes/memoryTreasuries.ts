@@ -28,6 +28,8 @@ export class MemoryTreasuries {
     bytes: Uint8Array,
     send: () => Promise<Uint8Array | null>,
   ) => Promise<Uint8Array | null> = (_, __, ___, send) => send();
+  /** Is told of each file of the copy that is written, and of each that is removed, with null. */
+  onWrite: (name: string, content: Uint8Array | null) => void = () => {};
   readonly #disks = new Map<string, Map<string, Uint8Array>>();
   readonly #handovers = new Map<string, Uint8Array | null>();
   readonly #handlers = new Map<string, RequestHandler>();
@@ -90,8 +92,13 @@ export class MemoryTreasuries {
     const files: RecordFiles = {
       names: async () => [...disk.keys()],
       read: async (file) => disk.get(file) ?? null,
-      write: async (file, content) => void disk.set(file, content),
-      remove: async (file) => void disk.delete(file),
+      write: async (file, content) => {
+        this.onWrite(name, content);
+        disk.set(file, content);
+      },
+      remove: async (file) => {
+        if (disk.delete(file)) this.onWrite(name, null);
+      },
     };
     const ask = async (to: string, bytes: Uint8Array) => {
       const answer = hub.isOpen(peerId, to)
