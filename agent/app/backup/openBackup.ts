@@ -1,27 +1,16 @@
 /** Decrypts a backup of any format, without writing anything. */
 
 import { readBackupCode } from "../../core/membership/backupCode.ts";
-import type { CopyHead } from "../../core/records/backupCopy.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { AppError } from "../failures/appError.ts";
-import { type BackupContents, readContents } from "./contents.ts";
+import { readContents } from "./contents.ts";
 import { copyKeyOf } from "./copyKey.ts";
 import { recordsOf } from "./fullContents.ts";
 import { openCopy } from "./openCopy.ts";
+import type { OpenedBackup } from "./openedBackup.ts";
 import { MAX_SEALED_BYTES, unseal } from "./sealedFile.ts";
 import { type CheckedFile, unsealStream } from "./sealedStream.ts";
 import { FORMATS } from "./sealing.ts";
-
-/** An authenticated backup. */
-export type OpenedBackup = {
-  readonly path: string;
-  readonly isFull: boolean;
-  /** Is present if the backup is a copy that the gateway made by itself. */
-  readonly copy?: CopyHead;
-  readonly contents: BackupContents;
-  /** Reads the records that follow the contents. */
-  records(): AsyncGenerator<Uint8Array, void>;
-};
 
 /**
  * Opens a backup. A backup code may be typed in either case, and without its hyphens.

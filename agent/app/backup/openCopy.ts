@@ -11,7 +11,7 @@ import { LEDGER_SEGMENTS } from "./copyContents.ts";
 import { BACKUP_PURPOSE, openSecret } from "./copyKey.ts";
 import { COPY_PACKING } from "./copyPacking.ts";
 import { LEDGER_EXPORT } from "./fullContents.ts";
-import type { OpenedBackup } from "./openBackup.ts";
+import type { OpenedBackup } from "./openedBackup.ts";
 import { damaged } from "./sealing.ts";
 
 /** Where a piece is: in which block, and at which position among its pieces. */

@@ -19,7 +19,7 @@ import { countBatches } from "../accounts/sepa/batchFiles.ts";
 import { configTextOf, KEYS_DIRECTORY, type StoredFile } from "./contents.ts";
 import { fillDirectory } from "./directory.ts";
 import { readPiece } from "./fullContents.ts";
-import type { OpenedBackup } from "./openBackup.ts";
+import type { OpenedBackup } from "./openedBackup.ts";
 import { type HistoryTools, type RestoredLedger, restoreHistory } from "./restoreHistory.ts";
 import { writePieces } from "./writePieces.ts";
 

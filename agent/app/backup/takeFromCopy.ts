@@ -12,8 +12,8 @@ import type { ReadableCopy } from "../../ports/copies.ts";
 import type { CopySource } from "./copyBlocks.ts";
 import { openSecret } from "./copyKey.ts";
 import { LEDGER_EXPORT, readPiece } from "./fullContents.ts";
-import type { OpenedBackup } from "./openBackup.ts";
 import { openCopy } from "./openCopy.ts";
+import type { OpenedBackup } from "./openedBackup.ts";
 
 const ARCHIVE = /^statements\//;
 /** A site's daily summaries outlive their blocks, and a small backup lacks them. */

@@ -3,7 +3,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
 import { configTextOf, serviceFiles } from "../../app/backup/contents.ts";
-import type { OpenedBackup } from "../../app/backup/openBackup.ts";
+import type { OpenedBackup } from "../../app/backup/openedBackup.ts";
 import { damaged } from "../../app/backup/sealing.ts";
 import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import { isNetworkAddress } from "../../config/settings/lineAddress.ts";

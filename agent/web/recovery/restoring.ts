@@ -3,7 +3,8 @@
 import { randomBytes } from "node:crypto";
 import { appendFile, mkdir, rm, stat, statfs } from "node:fs/promises";
 import type { Audit } from "../../app/access/audit.ts";
-import { type OpenedBackup, openBackup } from "../../app/backup/openBackup.ts";
+import { openBackup } from "../../app/backup/openBackup.ts";
+import type { OpenedBackup } from "../../app/backup/openedBackup.ts";
 import { RecoveryError } from "../../app/backup/recoveryError.ts";
 import { restoreGateway } from "../../app/backup/restoreGateway.ts";
 import { checkFile } from "../../app/backup/sealedStream.ts";
