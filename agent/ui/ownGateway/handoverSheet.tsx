@@ -12,7 +12,6 @@ import { type Answer, askGateway } from "../gateway.ts";
 import { dateText } from "../shared/format.ts";
 import { loadStyle } from "../shared/loadStyle.ts";
 import { translated } from "../shared/translated.ts";
-import type { NewSheet } from "../signIn/recoveryCode.tsx";
 import { deGateway } from "../texts/deGateway.ts";
 import { enGateway } from "../texts/enGateway.ts";
 import { HotspotAdvice } from "../wifi/hotspotAdvice.tsx";
@@ -26,6 +25,9 @@ type Codes = { readonly backupCode: string | null; readonly recoveryCode?: strin
 const t = translated({ en: enGateway, de: deGateway });
 const { sheet } = t;
 const dayText = dateText({ dateStyle: "long" });
+
+/** `keep` tells the gateway that the household has the backup code. */
+export type NewSheet = { readonly pages: VNode; readonly backupCode: string; keep(): Promise<unknown> };
 
 /** Loads the sheet of the backup code. With a recovery code, the handover sheet comes before it. */
 export async function loadSheet(

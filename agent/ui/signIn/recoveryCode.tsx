@@ -7,9 +7,7 @@ import type { Answer } from "../gateway.ts";
 import { Title } from "../home/components.tsx";
 import { t } from "../home/messages.ts";
 import { type NewCode, newCode } from "../home/owner.ts";
-
-/** `keep` tells the gateway that the household has the backup code. */
-export type NewSheet = { readonly pages: VNode; readonly backupCode: string; keep(): Promise<unknown> };
+import type { NewSheet } from "../ownGateway/handoverSheet.tsx";
 
 /** The sheet with the new code. It is undefined while it loads, and null if that has failed. */
 const newSheet = signal<NewSheet | null | undefined>(undefined);
