@@ -115,7 +115,9 @@ for (const [args, status, message] of [
 test("install.sh locks apt's lists, and sets up the key and the update address", () =>
   withTemporaryDirectory(async (directory) => {
     const programs = {
-      ...Object.fromEntries(["node", "npm", "tar", "chown", "runuser"].map((name) => [name, "true"])),
+      ...Object.fromEntries(
+        ["node", "npm", "tar", "chown", "runuser", "apt-mark"].map((name) => [name, "true"]),
+      ),
       // apt fails unless the script holds the lock for it.
       "apt-get": `case "$*" in *update) ! LOCK_WAIT_SECONDS=0 perl ${AWAIT_LOCK} --file lock /bin/true ;; esac`,
       systemctl: 'echo "systemctl $*"',

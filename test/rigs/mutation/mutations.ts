@@ -2,7 +2,6 @@
 import { createHash } from "node:crypto";
 import type { Node, SourceFile } from "typescript/ast";
 import { isTypeNode } from "typescript/ast/is";
-import { createVirtualFileSystem } from "typescript/fs";
 import { API } from "typescript/sync";
 import { changesAt } from "./operators.ts";
 
@@ -19,22 +18,15 @@ export type Mutation = {
   readonly replacement: string | null;
 };
 
-const CONFIG = "/tsconfig.json";
 const MOST_SHOWN_CHARACTERS = 100;
 
 /** Returns all mutations of these sources. `sources` maps each relative path to the file's text. */
 export function mutationsOf(sources: ReadonlyMap<string, string>): readonly Mutation[] {
-  const config = { compilerOptions: { noResolve: true, noLib: true, types: [] }, files: [...sources.keys()] };
-  const files = Object.fromEntries([...sources].map(([file, text]) => [`/${file}`, text]));
-  const fs = createVirtualFileSystem({ ...files, [CONFIG]: JSON.stringify(config) });
-  const compiler = new API({ cwd: "/", fs });
+  const compiler = new API({ cwd: "/" });
   try {
-    const program = compiler.updateSnapshot({ openProjects: [CONFIG] }).getProject(CONFIG)?.program;
-    return [...sources.keys()].flatMap((file) => {
-      const tree = program?.getSourceFile(`/${file}`);
-      if (tree === undefined) throw new Error(`the compiler did not parse ${file}`);
-      return mutationsIn(file, tree);
-    });
+    return [...sources].flatMap(([file, text]) =>
+      mutationsIn(file, compiler.createSourceFile(`/${file}`, text).sourceFile),
+    );
   } finally {
     compiler.close();
   }
