@@ -13,6 +13,10 @@ const FAULTY = { tree: `conffile ${SETTING} faulty` };
 /** As on a Raspberry Pi, its installation replaces the kernel that the board starts, and its removal does not. */
 const kernel = (version: string) => ({ tree: `script postinst 'echo ${version} >/root/kernel8.img'` });
 
+const TRIAL = "/var/lib/edso-update/system/trial";
+/** Prints every name in /etc with its type, mode, owner, link target and content. */
+const ETC = `find /etc -printf '%p %y %m %u:%g %l\\n' -type f -exec md5sum {} + | sort`;
+
 const test = suite("the trial of the operating system's update");
 const first = await SystemWorld.start();
 const second = await SystemWorld.start();
@@ -25,6 +29,7 @@ else {
   });
   declareUndoing(first);
   declareRestoredFiles(first);
+  declareSettings(first);
   declareStuckPackage(first);
   declarePowerCuts(first);
   declareRouters(first);
@@ -124,10 +129,116 @@ function declareRestoredFiles(gateway: SystemWorld): void {
     await gateway.night();
     assert.equal([await gateway.versionOf("wifi"), await gateway.versionOf("added")], ["1", null]);
     assert.is(
-      await gateway.sh(`cd ${NETWORK_FILES}; grep . *.conf; dpkg --purge added >&2`),
+      await gateway.sh(`cd ${NETWORK_FILES}; grep . *.conf`),
       "other.conf:mine\nown.conf:mine\nwifi.conf:mine\n",
     );
   });
+}
+
+function declareSettings(gateway: SystemWorld): void {
+  const prepare = `cd ${NETWORK_FILES}; mkdir gone folder-to-link; ln -s /root link-to-folder; ln -s a link
+    echo old | tee changed deleted mode owner both gone/file folder-to-link/file 'two words'; chmod 600 deleted`;
+  /** A package's script changes files of every kind, and its removal undoes none of that. */
+  const changing = (more = "") => ({
+    tree: `${SOUND.tree}; script postinst 'cd ${NETWORK_FILES}; [ ! -e added ] || exit 0
+      echo faulty >changed; echo new | tee added both "two words"; rm -r deleted gone folder-to-link link-to-folder
+      chmod 4711 mode; chown 1:1 owner; ln -sf b link; ln -s /root folder-to-link; mkdir -p link-to-folder new/inner
+      echo new >link-to-folder/file; useradd --system added; dpkg-statoverride --add added added 755 /usr/bin/added
+      ${more}'`,
+  });
+
+  test("undoing restores /etc exactly, and the copy is secret for as long as it exists", async () => {
+    await gateway.sh(prepare);
+    const before = await gateway.sh(ETC);
+    await gateway.publish("wifi", "2", changing());
+    assert.is(await gateway.run(), "restart", gateway.output);
+    assert.is(
+      await gateway.sh(`stat --format=%a:%U ${TRIAL}; ls ${TRIAL}/settings/etc | grep -x shadow`),
+      "700:root\nshadow\n",
+    );
+
+    await gateway.boot();
+    assert.equal(await gateway.night(), ["restart", "done"], gateway.output);
+    await assertRestored(gateway);
+    assert.equal(differences(before, await gateway.sh(ETC)), []);
+    assert.is(await gateway.sh("dpkg --configure --pending; find /var/lib/edso-update -name shadow"), "");
+  });
+
+  for (const [when, more, ending] of [
+    ["during the trial", "", "restart"],
+    ["after a power cut in the installation", POWER_CUT, "power cut"],
+  ] as const)
+    test(`undoing keeps what the household has changed ${when}, also in a file that the update has changed`, async () => {
+      await gateway.sh(prepare);
+      await gateway.publish("wifi", "2", changing(more));
+      assert.is(await gateway.run(), ending, gateway.output);
+      await gateway.boot();
+      await gateway.sh(
+        `cd ${NETWORK_FILES}; echo mine | tee both own new/inner/own link-to-folder/own; chmod 600 own`,
+      );
+
+      await gateway.night();
+      await assertRestored(gateway);
+      assert.is(
+        await gateway.sh(
+          `cd ${NETWORK_FILES}; cat changed; grep -r mine | sort; stat -c %a own; ls link-to-folder`,
+        ),
+        "old\nboth:mine\nlink-to-folder/own:mine\nnew/inner/own:mine\nown:mine\n600\nown\n",
+      );
+      assert.not(gateway.world.system.has("/root/own"), "nothing is written through the earlier link");
+    });
+
+  test("power cuts while /etc is saved and restored lose nothing, not even a change between two of them", async () => {
+    // The power fails once in saving, and once in each step of undoing.
+    const cutAtSync = `#!/bin/sh
+      grep -qa system-settings /proc/$PPID/cmdline || exit 0
+      mark=/root/cut-$(tr '\\0' '\\n' </proc/$PPID/cmdline | sed -n 3p)-$(cat ${TRIAL}/step 2>/dev/null)
+      case $mark in *-save-* | *-undoing) [ -e "$mark" ] || { touch "$mark"; kill -KILL 0; } ;; esac`;
+    await gateway.sh(`${prepare}; echo mine >own`);
+    const before = await gateway.sh(`${ETC}; rm ${NETWORK_FILES}/own`);
+    await gateway.publish("wifi", "2", changing());
+    await gateway.sh('printf %s "$1" >/usr/local/bin/sync', cutAtSync);
+
+    const endings = [];
+    while (endings.at(-1) !== "done" && endings.length < 8) {
+      endings.push(await gateway.run());
+      await gateway.boot();
+      if (endings.length === 4) await gateway.sh(`echo mine >${NETWORK_FILES}/own`);
+    }
+    await gateway.sh("echo '#!/bin/sh' >/usr/local/bin/sync");
+
+    assert.equal(endings, ["power cut", "restart", "power cut", "power cut", "power cut", "restart", "done"]);
+    await assertRestored(gateway);
+    assert.equal(differences(before, await gateway.sh(ETC)), []);
+  });
+
+  test("an update that release 0.5.0 began is undone", async () => {
+    // These are that release's commands, and it saved nothing else of /etc.
+    await gateway.sh(`echo mine >${NETWORK_FILES}/own.conf
+      conffiles() { dpkg-query --show --showformat='\${Conffiles}\\n' "$@" | awk 'NF > 0 { print $1 }'; }
+      { conffiles && find /etc ! -type d; } >/root/conffiles
+      conffiles wifi | sed 's/^/./' | tar --create --file=/root/conffiles.tar --directory=/ --files-from=-`);
+    const before = await gateway.sh(ETC);
+    await gateway.publish("wifi", "2", {
+      tree: `${FAULTY.tree}; conffile ${NETWORK_FILES}/new.conf faulty; conffile ${NETWORK_FILES}/own.conf packaged`,
+    });
+    assert.is(await gateway.run(), "restart");
+    await gateway.sh(`cd ${TRIAL}; rm -r settings* *.list changed not-purged; mv /root/conffiles* .`);
+
+    await gateway.boot();
+    assert.equal(await gateway.night(), ["restart", "done"], gateway.output);
+    assert.is(await gateway.versionOf("wifi"), "1");
+    const changed = differences(before, await gateway.sh(ETC));
+    assert.equal(
+      changed.filter((line) => !line.includes(".dpkg-dist")),
+      [],
+    );
+  });
+}
+
+/** Returns the lines that only one of two texts has. */
+function differences(one: string, other: string): readonly string[] {
+  return [...new Set(one.split("\n")).symmetricDifference(new Set(other.split("\n")))];
 }
 
 function declareStuckPackage(gateway: SystemWorld): void {

@@ -94,7 +94,7 @@ function declareFaults(gateway: SystemWorld): void {
     const ending = await gateway.run();
     await gateway.sh("umount /var/lib/edso-update");
     assert.equal([ending, await gateway.versionOf("tool")], ["failure", "3"]);
-    assert.match((await problem()).why, /has \d+ MiB free, but the update and its rollback need 100 MiB/);
+    assert.match((await problem()).why, /has \d+ MiB free, but the update and its rollback need \d{3} MiB/);
   });
 
   test("the run after a power cut in dpkg completes the installation", async () => {
