@@ -2,7 +2,7 @@
 
 // biome-ignore format: a row a code
 export const TREASURY = {
-  BILLING_BLOCKS_MISSING: { what: "The treasurer's gateway or the deputy lacks older blocks that bills need.", next: "leave both gateways on; if this lasts for a day, update both, free 256 MiB of disk space on the one that lacks the blocks, and connect them without a relay; until then, make full backups of the other one" },
+  BILLING_BLOCKS_MISSING: { what: "The treasurer's gateway or the deputy lacks older blocks that bills need.", next: "leave both gateways on; if this lasts for a day, update both, free 256 MiB of disk space on the one that lacks the blocks, and connect them directly or through a relay; until then, make full backups of the other one" },
   BILL_DIFFERS: { exit: 65, what: "the file is not a bill that matches this street's ledger", next: "ask the treasurer for the bill's .json file or for a corrected bill" },
   BILL_NOT_CHECKED: { exit: 66, what: "this gateway cannot repeat the bill's final settlement, so it has not checked the bill", next: "check the bill on a gateway that has the blocks and the newest release, such as the deputy's" },
   BILL_NO_ISSUER: { exit: 78, what: "a numbered bill must name its issuer and its currency", next: "set what is missing in bill.yaml in the data directory, or use --draft" },

@@ -219,6 +219,8 @@ export interface Transport {
   isResponding?(peerId: string): boolean;
   /** Links with one more neighbour through a relay. All publicly reachable gateways are in use already. */
   addRoute?(): void;
+  /** Keeps a link with each of these gateways, through a relay if there is no other. It replaces the earlier list. */
+  keepLinksWith?(peerIds: readonly string[]): void;
   /** Maximum size of the responses that this gateway sends. It grows with the roster. */
   readonly maxAnswerBytes: number;
   /**

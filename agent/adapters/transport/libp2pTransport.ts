@@ -124,6 +124,7 @@ class GossipTransport implements Libp2pTransport {
   readonly relays = (): readonly RelayStatus[] => this.#routes?.relayed.statuses() ?? [];
   readonly isResponding = (peerId: string): boolean => this.#links.connections(peerId).some(isResponding);
   readonly addRoute = (): void => this.#routes?.relayed.widen();
+  readonly keepLinksWith = (peerIds: readonly string[]): void => this.#routes?.relayed.keepLinksWith(peerIds);
   #isStarted = false;
   #validator: GossipValidator | null = null;
   #node: GossipNode | null = null;

@@ -25,9 +25,10 @@ import { DAY_MS, type Height, height, type IntervalIndex } from "../../core/unit
 import type { ArchiveRange, ArchiveStore } from "../../ports/archiveStore.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { DiskSpace } from "../../ports/diskSpace.ts";
+import type { StoredPast } from "../../ports/ledgerStore.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Random } from "../../ports/random.ts";
-import type { Transport } from "../../ports/transport.ts";
+import type { PeerStatus, Transport } from "../../ports/transport.ts";
 import type { VoteJournal } from "../../ports/voteJournal.ts";
 import type { Refusals } from "../base/refusals.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -36,7 +37,7 @@ import type { PruningModules } from "../ledger/pruning.ts";
 import { convertArchive, pruneNewest, pruneOldest, storedHeader } from "../ledger/pruning.ts";
 import type { Releases } from "../ledger/releases.ts";
 import type { BackfillModules } from "../network/backfill.ts";
-import { fetchBackfill, PAST_FREE_BYTES, servesPast } from "../network/backfill.ts";
+import { fetchBackfill, PAST_FREE_BYTES, relayedWaitMs } from "../network/backfill.ts";
 import type { SyncPeers } from "../network/syncPeers.ts";
 import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
 import { NeededPast } from "./neededPast.ts";
@@ -53,7 +54,7 @@ export type KeeperModules = ChainModules &
     readonly isUpdateProved?: () => Promise<boolean>;
     readonly isBehind: () => boolean;
     readonly ledger: Pick<LedgerService, "state" | "next" | "reduceTo">;
-    readonly peers: Pick<SyncPeers, "lacksNext">;
+    readonly peers: Pick<SyncPeers, "lacksNext" | "holds">;
     readonly releases: Pick<Releases, "own">;
     readonly voteJournal: Pick<VoteJournal, "forgetBlocksBelow">;
     readonly disk: DiskSpace;
@@ -169,9 +170,10 @@ export class LedgerKeeper {
   }
 
   async #check(): Promise<void> {
-    const { logger, onFault } = this.#modules;
+    const { transport, logger, onFault } = this.#modules;
     try {
       await this.#needed.refresh();
+      transport.keepLinksWith?.(this.#needed.keepersToReach());
       await this.#prune();
       await this.#refill();
     } catch (error) {
@@ -229,12 +231,20 @@ export class LedgerKeeper {
   }
 
   async #refill(): Promise<void> {
-    const { context, store, ledger, transport, clock, logger, refusals, releases } = this.#modules;
-    const peerId = this.#choosePeer();
-    if (peerId === null) return;
+    const { context, store, ledger, transport, clock, refusals, releases } = this.#modules;
+    const peer = this.#choosePeer();
+    if (peer === null) return;
+    const { peerId, link } = peer;
     const header = await storedHeader(store, store.base);
-    if (isExpired(header, ledger.state, context.genesis.intervalMs, this.#modules, this.#present())) return;
-    const ask = (request: Uint8Array) => this.#ask(peerId, request);
+    const wanted = { ...this.#modules, leastKeptDays: () => this.#needed.leastFetchedDays() };
+    if (isExpired(header, ledger.state, context.genesis.intervalMs, wanted, this.#present())) return;
+
+    let relayedBytes = 0;
+    const ask = async (request: Uint8Array) => {
+      const answer = await this.#ask(peerId, request);
+      if (link?.isRelayed) relayedBytes += request.length + (answer?.length ?? 0);
+      return answer;
+    };
     const fetching = {
       context,
       clock: this.#stoppable(),
@@ -244,24 +254,25 @@ export class LedgerKeeper {
     };
     const past = await fetchBackfill(fetching, { height: header.height, head: blockHash(header) });
     if (past.kind === "reject") refusals.note(past.code, "sync", peerId);
-    if (past.kind === "accept") {
-      await store.requireProtocolVersion(
-        Math.max(...past.value.blocks.map(({ block }) => encodedBlockProtocolVersion(block))),
-      );
-      await store.prepend(past.value);
-      logger.info("ledger.refilled", { base: store.base });
-      this.#pastFailures = 0;
-    } else {
-      this.#pastDueMs =
-        clock.monotonicMs() + backOff(Math.min(this.#pastFailures, MAX_DOUBLINGS), PAST_WAIT_MS);
-      this.#pastFailures += 1;
-    }
+    if (past.kind === "accept") await this.#prepend(past.value);
+
+    const failedWaitMs = backOff(Math.min(this.#pastFailures, MAX_DOUBLINGS), PAST_WAIT_MS);
+    const waitMs = Math.max(past.kind === "accept" ? 0 : failedWaitMs, relayedWaitMs(relayedBytes));
+    this.#pastDueMs = clock.monotonicMs() + waitMs;
+    this.#pastFailures = past.kind === "accept" ? 0 : this.#pastFailures + 1;
   }
 
-  /**
-   * Picks a peer to ask for old blocks, or returns null if none should be asked now.
-   */
-  #choosePeer(): string | null {
+  async #prepend(past: StoredPast): Promise<void> {
+    const { store, logger } = this.#modules;
+    await store.requireProtocolVersion(
+      Math.max(...past.blocks.map(({ block }) => encodedBlockProtocolVersion(block))),
+    );
+    await store.prepend(past);
+    logger.info("ledger.refilled", { base: store.base });
+  }
+
+  /** Picks a peer to ask for old blocks, or returns null if none should be asked now. */
+  #choosePeer(): PeerStatus | null {
     const { store, transport, peers, clock, random, isBehind } = this.#modules;
     if (this.#needed.isComplete) return null;
 
@@ -272,8 +283,12 @@ export class LedgerKeeper {
     const beforeWanted = beforeNextFetch(store.base);
     const holders = transport
       .peers()
-      .filter((peer) => servesPast(peer) && !peers.lacksNext(peer.peerId, beforeWanted));
-    return holders[Math.floor(random() * holders.length)]?.peerId ?? null;
+      .filter(({ peerId, connected }) => connected && !peers.lacksNext(peerId, beforeWanted));
+
+    // A direct link costs the relay nothing, but a peer that has failed must not be the only one that is asked.
+    const direct = holders.filter(({ link }) => link?.isRelayed !== true);
+    const choice = direct.length > 0 && this.#pastFailures === 0 ? direct : holders;
+    return choice[Math.floor(random() * choice.length)] ?? null;
   }
 
   /** Returns a clock whose timers never fire once the keeper is stopped. */

@@ -1,49 +1,53 @@
 /**
  * Decides how much of the street's past this gateway needs. The treasurer and the deputy need whatever a corrected
- * bill needs, and any other home deletes what is from before its admission.
+ * bill needs, and so does a former one until its successors have it. Any other home deletes what is from before its
+ * admission.
  *
  * @source docs/concepts/data-retention.md, "The treasurer and the deputy"
  */
 
-import { isBillingKeeper } from "../../core/ledger/chain/billingKeepers.ts";
+import { billingKeepers } from "../../core/ledger/chain/billingKeepers.ts";
 import type { Retention } from "../../core/ledger/chain/retention.ts";
+import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
 import { openStreetHistory, withRosterHistoryEntry } from "../../core/ledger/reports/streetHistory.ts";
 import { contextAt, genesisState } from "../../core/ledger/state/context.ts";
 import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
 import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { BILLING_KEEP_DAYS } from "../../core/membership/keepDays.ts";
-import type { Height } from "../../core/units.ts";
+import { type Height, height } from "../../core/units.ts";
+import type { Transport } from "../../ports/transport.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { type ChainModules, provenSnapshot, recompute } from "../ledger/ledgerOpening.ts";
 import { ownKeys, type PruningModules } from "../ledger/pruning.ts";
 import { changesBetween } from "../ledger/storedRosterHistory.ts";
+import type { SyncPeers } from "../network/syncPeers.ts";
 
 /** The dependencies of {@link NeededPast}. `leastKeptDays` says what the gateway's own files ask for. */
 export type NeededPastModules = ChainModules &
   Pick<Retention, "leastKeptDays"> & {
     readonly enrolled: PruningModules["enrolled"];
     readonly ledger: Pick<LedgerService, "state" | "next">;
+    readonly peers: Pick<SyncPeers, "holds">;
+    readonly transport: Pick<Transport, "peers">;
     readonly statements?: PruningModules["statements"];
     readonly isUpdateProved?: () => Promise<boolean>;
   };
 
-/**
- * A former treasurer or deputy keeps its blocks for this many snapshots, which is 32 days of quarter hours. It may
- * have the only copy, which its successor must fetch first.
- */
-const HANDOVER_SNAPSHOTS = 12;
-
 /** Remembers what the stored states say about this gateway, because reading one takes a signature check. */
 export class NeededPast {
   readonly #modules: NeededPastModules;
-  #wasKeeperAt: ReadonlyMap<Height, boolean> = new Map();
+  /** The keepers in the stored states, from the newest state back to one in which this household was a keeper. */
+  #keepersAt: ReadonlyMap<Height, readonly MemberId[]> = new Map();
+  /** The household's present and earlier keys. */
+  #keys: readonly MemberId[];
   #base: { readonly of: string; readonly isBeforeAdmission: boolean } | null = null;
   /** The block that admitted this home, if the ledger has earlier ones. */
   #admission: Height | null = null;
 
   constructor(modules: NeededPastModules) {
     this.#modules = modules;
+    this.#keys = [modules.enrolled.id];
   }
 
   /** True if the ledger begins before the home's admission, and the gateway needs nothing earlier. */
@@ -55,13 +59,19 @@ export class NeededPast {
 
   /** Returns the fewest days of blocks to keep, whatever the policy says. */
   leastKeptDays(): number {
-    const isOrWasKeeper = this.#isKeeper() || [...this.#wasKeeperAt.values()].includes(true);
-    // After a move, this may be the last copy unless the treasurer is a home that stays.
-    const { state } = this.#modules.ledger;
-    const isNeeded = () =>
-      this.#isMember() || (state.treasurer && hasMovedOut(state, state.treasurer.gateway));
-    const forStreet = isOrWasKeeper && isNeeded() ? BILLING_KEEP_DAYS : 0;
-    return Math.max(forStreet, this.#modules.leastKeptDays?.() ?? 0);
+    const isFormerKeeper = !this.#isKeeper() && this.#awaitsSuccessors();
+    return Math.max(isFormerKeeper ? BILLING_KEEP_DAYS : 0, this.leastFetchedDays());
+  }
+
+  /** Returns the fewest days of blocks to fetch. A former keeper only keeps what it has. */
+  leastFetchedDays(): number {
+    return Math.max(this.#isKeeper() ? BILLING_KEEP_DAYS : 0, this.#modules.leastKeptDays?.() ?? 0);
+  }
+
+  /** Returns the peer ids of the keepers with which this gateway exchanges or compares old blocks. */
+  keepersToReach(): readonly string[] {
+    const isInvolved = this.#isKeeper() || this.#lastKeepersWithSelf() !== undefined;
+    return isInvolved ? this.#otherKeepers() : [];
   }
 
   /**
@@ -70,23 +80,54 @@ export class NeededPast {
    * @throws ServiceError `LEDGER_DAMAGED`; StoreError
    */
   async refresh(): Promise<void> {
-    await this.#readRecentRoles();
     await this.#readBase();
+    await this.#readFormerKeepers();
     await this.#dropBeforeAdmission();
   }
 
-  async #readRecentRoles(): Promise<void> {
-    const { context, store, enrolled } = this.#modules;
+  async #readFormerKeepers(): Promise<void> {
+    const { context, store } = this.#modules;
 
-    const wasKeeperAt = new Map<Height, boolean>();
-    for (const at of store.snapshotHeights().slice(0, HANDOVER_SNAPSHOTS)) {
-      const known = this.#wasKeeperAt.get(at);
-      wasKeeperAt.set(
-        at,
-        known ?? isBillingKeeper(context, await provenSnapshot(this.#modules, at), enrolled.id),
-      );
+    const keepersAt = new Map<Height, readonly MemberId[]>();
+    for (const at of store.snapshotHeights()) {
+      const keepers =
+        this.#keepersAt.get(at) ?? billingKeepers(context, await provenSnapshot(this.#modules, at));
+      keepersAt.set(at, keepers);
+      if (keepers.some((id) => this.#keys.includes(id))) break;
     }
-    this.#wasKeeperAt = wasKeeperAt;
+    this.#keepersAt = keepersAt;
+  }
+
+  /** Returns the keepers of the newest stored state in which this household was one of them. */
+  #lastKeepersWithSelf(): readonly MemberId[] | undefined {
+    return [...this.#keepersAt.values()].find((keepers) => keepers.some((id) => this.#keys.includes(id)));
+  }
+
+  /** Returns true for a former keeper that may have one of the last two copies of a block. */
+  #awaitsSuccessors(): boolean {
+    const { store, ledger, peers, transport } = this.#modules;
+    const { state } = ledger;
+    const former = this.#lastKeepersWithSelf();
+    if (former === undefined) return false;
+
+    // After a move, no neighbour answers any more, so the ledger must show that a copy stays in the street.
+    if (!this.#isMember()) {
+      const stays = (id: MemberId) => !this.#keys.includes(id) && !hasMovedOut(state, id);
+      return !former.some(stays) || (state.treasurer !== undefined && !stays(state.treasurer.gateway));
+    }
+
+    // A response is a few minutes old, so it may lack the newest blocks. A card that has died since is not connected.
+    const first = height(Math.max(1, store.base));
+    const last = height(Math.max(first, state.height - SNAPSHOT_EVERY));
+    const connected = transport.peers().flatMap((peer) => (peer.connected ? [peer.peerId] : []));
+    return !this.#otherKeepers().every((id) => connected.includes(id) && peers.holds(id, first, last));
+  }
+
+  #otherKeepers(): readonly string[] {
+    const { context, ledger, enrolled } = this.#modules;
+    return billingKeepers(context, ledger.state)
+      .filter((id) => id !== enrolled.id)
+      .flatMap((id) => ledger.next.roster.byId.get(id)?.peerId ?? []);
   }
 
   async #readBase(): Promise<void> {
@@ -101,6 +142,7 @@ export class NeededPast {
     const { byId } = contextAt(context, first, base).roster;
     const isBeforeAdmission = !keys.some((key) => byId.has(key));
     this.#admission = isBeforeAdmission ? await this.#admissionAbove(first, keys) : null;
+    this.#keys = keys;
     this.#base = { of, isBeforeAdmission };
   }
 
@@ -110,9 +152,9 @@ export class NeededPast {
     const isAdmitted = () => keys.some((key) => history.households.has(key));
     if (isAdmitted()) return null;
 
-    for await (const { height, entry } of changesBetween(store, first.height, ledger.state.height)) {
+    for await (const { height: at, entry } of changesBetween(store, first.height, ledger.state.height)) {
       history = withRosterHistoryEntry(history, entry);
-      if (isAdmitted()) return height > 1 ? height : null;
+      if (isAdmitted()) return at > 1 ? at : null;
     }
     return null;
   }
@@ -142,7 +184,9 @@ export class NeededPast {
 
   #isKeeper(): boolean {
     const { context, ledger, enrolled } = this.#modules;
-    return isBillingKeeper(context, ledger.state, enrolled.id);
+    // A treasurer that has moved out without a handover still has to bill.
+    if (ledger.state.treasurer?.gateway === enrolled.id) return true;
+    return this.#isMember() && billingKeepers(context, ledger.state).includes(enrolled.id);
   }
 
   #isMember(): boolean {

@@ -20,14 +20,13 @@ import { genesisState } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { epochAt } from "../../core/membership/epoch.ts";
 import type { Height } from "../../core/units.ts";
-import { height, intervalIndex, round } from "../../core/units.ts";
+import { DAY_MS, height, intervalIndex, round } from "../../core/units.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import { accept, ignore, reject } from "../../core/verdict.ts";
 import type { CertifiedBlock } from "../../core/wire/syncAnswer.ts";
 import { readSyncAnswer } from "../../core/wire/syncAnswer.ts";
 import { encodeSyncRequest, NOTHING_HELD } from "../../core/wire/syncRequest.ts";
 import type { StoredBlock, StoredChange, StoredPast } from "../../ports/ledgerStore.ts";
-import type { Transport } from "../../ports/transport.ts";
 import { PAUSE_FACTOR } from "../ledger/ledgerAudit.ts";
 import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
 import type { FetchModules } from "./rosterHistoryFetch.ts";
@@ -49,14 +48,13 @@ const MAX_STRETCH_BYTES = 33_554_432;
  * them.
  */
 const REQUEST_GAP_MS = 250;
+/** The whole street shares a relay's daily limit, and old blocks may take a twentieth of its default. */
+const RELAYED_BYTES_A_DAY = 100_000_000;
 const BLANK_SUMMARY = { ...NOTHING_HELD, round: round(0), nextInterval: intervalIndex(0) };
 
-/**
- * Returns true if old blocks may be fetched from a peer. Relayed peers are excluded, because the whole street
- * shares a relay's daily traffic allowance.
- */
-export function servesPast({ connected, link }: ReturnType<Transport["peers"]>[number]): boolean {
-  return connected && link?.isRelayed !== true;
+/** Returns how long to wait after old blocks of this size have come through a relay. */
+export function relayedWaitMs(bytes: number): number {
+  return (bytes / RELAYED_BYTES_A_DAY) * DAY_MS;
 }
 
 /**

@@ -28,7 +28,7 @@ import { gatewayCount } from "../consensus/gatewayCount.ts";
 import type { RoundTrips } from "../consensus/roundTrips.ts";
 import type { ReadingPool } from "../pools/readingPool.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
-import { PAST_FREE_BYTES, servesPast } from "./backfill.ts";
+import { PAST_FREE_BYTES } from "./backfill.ts";
 import type { CatchUpReport } from "./catchUpReport.ts";
 import { APART_MS } from "./neighbourClocks.ts";
 import { ownSummary } from "./ownSummary.ts";
@@ -186,8 +186,7 @@ export class SyncService {
     if (!this.#modules.releases.canFollow) return this.#syncWith(peerId);
     if (this.#startsFromSnapshot(peerId)) return this.#fetchFirstSnapshot(peerId);
 
-    const blocksBeforeSnapshot =
-      this.#modules.blocksBeforeSnapshot ?? (await this.#blocksBeforeSnapshot(peerId));
+    const blocksBeforeSnapshot = this.#modules.blocksBeforeSnapshot ?? (await this.#blocksBeforeSnapshot());
     const { height } = ledger.state;
     // A snapshot is up to SNAPSHOT_EVERY blocks old, and must still be far enough ahead to justify skipping
     // blocks.
@@ -211,21 +210,19 @@ export class SyncService {
 
   /**
    * A gateway that started with almost no blocks, as on a new SD card, takes any snapshot above its head. It does
-   * so only if it can fetch the skipped blocks from the peer afterwards, so that the household keeps its history.
+   * so only if it can fetch the skipped blocks afterwards, so that the household keeps its history.
    */
-  async #blocksBeforeSnapshot(peerId: string): Promise<number> {
+  async #blocksBeforeSnapshot(): Promise<number> {
     const { ledger, store } = this.#modules;
     const { height } = ledger.state;
     // The first responses already bring some blocks, so the present height is only compared with the rest.
     const isNew =
       this.#startHeight < SNAPSHOT_EVERY && store.base === 0 && height < this.#peers.aheadBy(height);
-    return isNew && (await this.#canFetchPast(peerId)) ? 0 : BLOCKS_BEFORE_SNAPSHOT;
+    return isNew && (await this.#canFetchPast()) ? 0 : BLOCKS_BEFORE_SNAPSHOT;
   }
 
-  async #canFetchPast(peerId: string): Promise<boolean> {
-    const { transport, disk } = this.#modules;
-    if (!transport.peers().some((peer) => peer.peerId === peerId && servesPast(peer))) return false;
-    const status = await disk.status().catch(() => null);
+  async #canFetchPast(): Promise<boolean> {
+    const status = await this.#modules.disk.status().catch(() => null);
     return (status?.freeBytes ?? 0) >= PAST_FREE_BYTES;
   }
 
@@ -244,7 +241,7 @@ export class SyncService {
   async #fetchFirstSnapshot(peerId: string): Promise<number> {
     this.#firstSnapshotTries += 1;
     // A home that was admitted before the snapshot would lose its own history, unless it can fetch that later.
-    const canFetchPast = await this.#canFetchPast(peerId);
+    const canFetchPast = await this.#canFetchPast();
     await this.#fetchSnapshot(peerId, heightOf(0), (state) => canFetchPast || !this.#isHouseholdIn(state));
     return 0;
   }

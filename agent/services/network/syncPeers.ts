@@ -17,6 +17,8 @@ export type SyncPeers = {
   readonly claim: (peerId: string, head: Height, lowest?: Height) => void;
   /** Returns true if the peer does not have the block after `head`, so that only its snapshot can help. */
   readonly lacksNext: (peerId: string, head: Height) => boolean;
+  /** Returns true if the peer's last response said that it has all blocks from `first` to `last`. */
+  readonly holds: (peerId: string, first: Height, last: Height) => boolean;
   /** Returns a connected peer that has not reported its head and is not being avoided. */
   readonly unheard: (connected: readonly string[]) => string | null;
   /** Records that a peer served no snapshot, so that it is not asked for one for a while. */
@@ -62,20 +64,24 @@ const WRONG_CLOCK = { afterMs: 120_000, times: 8 } as const;
  */
 export function syncPeers(clock: Pick<Clock, "monotonicMs">, random: Random): SyncPeers {
   const claims = new Map<string, Height>();
-  const lowests = new Map<string, Height>();
+  const ranges = new Map<string, { readonly lowest: Height; readonly head: Height }>();
   const avoidedUntilMs = new Map<string, number>();
   const snapshotlessUntilMs = new Map<string, number>();
   const turns = turnTaking(clock);
   const isAvoided = (peerId: string) => (avoidedUntilMs.get(peerId) ?? 0) > clock.monotonicMs();
-  const lacksNext = (peerId: string, head: Height) => (lowests.get(peerId) ?? 0) > head + 1;
+  const lacksNext = (peerId: string, head: Height) => (ranges.get(peerId)?.lowest ?? 0) > head + 1;
 
   return {
     claim: (peerId, head, lowest) => {
       if (isAvoided(peerId)) return;
       claims.set(peerId, head);
-      if (lowest !== undefined) lowests.set(peerId, lowest);
+      if (lowest !== undefined) ranges.set(peerId, { lowest, head });
     },
     lacksNext,
+    holds: (peerId, first, last) => {
+      const range = ranges.get(peerId);
+      return range !== undefined && range.lowest <= first && range.head >= last;
+    },
     unheard: (connected) => connected.find((peerId) => !claims.has(peerId) && !isAvoided(peerId)) ?? null,
     noteNoSnapshot: (peerId, forMs) => void snapshotlessUntilMs.set(peerId, clock.monotonicMs() + forMs),
     hasNoSnapshot: (peerId) => (snapshotlessUntilMs.get(peerId) ?? 0) > clock.monotonicMs(),
@@ -83,7 +89,7 @@ export function syncPeers(clock: Pick<Clock, "monotonicMs">, random: Random): Sy
     claimed: (peerId) => claims.get(peerId) ?? null,
     avoid: (peerId, forMs) => {
       claims.delete(peerId);
-      lowests.delete(peerId);
+      ranges.delete(peerId);
       avoidedUntilMs.set(peerId, clock.monotonicMs() + forMs);
     },
     aheadBy: (head) => Math.max(0, ...[...claims.values()].map((claimed) => claimed - head)),

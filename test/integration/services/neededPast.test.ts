@@ -2,7 +2,7 @@
 
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { deputyOf } from "../../../agent/core/ledger/chain/billingKeepers.ts";
+import { billingKeepers, deputyOf } from "../../../agent/core/ledger/chain/billingKeepers.ts";
 import { NO_REVISION } from "../../../agent/core/ledger/state/treasurer.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { height } from "../../../agent/core/units.ts";
@@ -176,27 +176,79 @@ test("the deputy is a founder that votes, and another voter only if there is non
   assert.is(deputyOf(context, { ...state, treasurer: undefined }), null);
 });
 
-test("after a handover the former deputy keeps its blocks, and a treasurer that joined late may fetch them", async () => {
+test("a former deputy keeps its blocks until both successors have them, and fetches no more", async () => {
   const store = memoryStore(withArchives(whole));
   const later = await paperLedger(context, store);
   await commitPaper(later, { intervals: [[]], wish: handover("dep6", 2) });
-  const needOf = async (name: string, of: typeof later) => {
-    const from512 = { ...store, base: height(512) };
-    const needed = new NeededPast({
-      context,
-      store: from512,
-      ledger: of,
-      enrolled: { name, id: idOf(name) },
-    });
+  const peers = syncPeers(new FakeClock(), Math.random);
+  const offline = new Set<string>();
+  const transport = {
+    peers: () =>
+      ["dep1", "dep6"].map((peerId) => ({ peerId, connected: !offline.has(peerId), addresses: [] })),
+  };
+  const needOf = async (name: string, of = later, base = 0) => {
+    const enrolled = { name, id: idOf(name) };
+    const from = { ...store, base: height(base) };
+    const needed = new NeededPast({ context, store: from, ledger: of, enrolled, peers, transport });
     await needed.refresh();
-    return { days: needed.leastKeptDays(), isComplete: needed.isComplete };
+    return needed;
+  };
+  const former = await needOf("dep2");
+  const daysOnce = (name: string, lowest: number, head: number = later.state.height) => {
+    peers.claim(name, height(head), height(lowest));
+    return former.leastKeptDays();
   };
 
-  assert.is(deputyOf(context, later.state), idOf("dep1"));
-  assert.equal(await needOf("dep2", later), { days: 800, isComplete: false });
-  assert.equal(await needOf("dep3", later), { days: 0, isComplete: false });
-  assert.equal(await needOf("dep6", ledger), { days: 0, isComplete: true });
-  assert.equal(await needOf("dep6", later), { days: 800, isComplete: false });
+  assert.equal([former.keepersToReach(), former.leastFetchedDays()], [["dep6", "dep1"], 0]);
+  assert.is(daysOnce("dep1", 1), 800, "the new treasurer has not answered");
+  assert.is(daysOnce("dep6", 1, 10), 800, "a new card has not reached the present");
+  assert.is(daysOnce("dep6", 256), 800, "it still lacks the oldest blocks");
+  assert.is(daysOnce("dep6", 1), 0);
+  offline.add("dep1");
+  assert.is(former.leastKeptDays(), 800, "the new deputy's card may have died");
+
+  const other = await needOf("dep3");
+  assert.equal([other.leastKeptDays(), other.keepersToReach()], [0, []]);
+  assert.is((await needOf("dep6", ledger, 512)).isComplete, true);
+  assert.is((await needOf("dep6", later, 512)).isComplete, false, "a treasurer that joined late fetches");
+});
+
+test("a former deputy prunes only after a late treasurer has fetched the blocks", async () => {
+  const disk = withArchives(whole);
+  const later = await paperLedger(context, memoryStore(disk));
+  await commitPaper(later, { intervals: [[]], wish: handover("dep4", 2) });
+  const street = newStreet();
+  const { space } = street.gateway("dep4");
+  const { freeBytes } = space;
+  for (const { storeDisk } of street.gateways)
+    Object.assign(storeDisk, withArchives(disk), { isSound: true });
+  const pruned = memoryStore(street.gateway("dep4").storeDisk);
+  await pruned.dropBelow(height(512), (await pruned.snapshot(height(512)))!.state);
+  await street.clock.advance(later.state.nextInterval * context.genesis.intervalMs - street.clock.nowMs());
+  for (const { name } of street.gateways) await street.restart(name);
+  const basesAfter = async (checks: number) => {
+    await street.clock.advance(checks * KEEPER_CHECK_MS);
+    return ["dep1", "dep2", "dep4"].map((name) => street.gateway(name).storeDisk.base ?? 0);
+  };
+
+  space.freeBytes = PAST_FREE_BYTES - 1;
+  const whileFull = await basesAfter(12);
+  space.freeBytes = freeBytes;
+  const afterwards = await basesAfter(40);
+  await street.stop();
+
+  assert.equal({ whileFull, afterwards }, { whileFull: [0, 0, 512], afterwards: [0, 512, 0] });
+});
+
+test("two voters keep the blocks while the treasurer's key is replaced and nobody has taken over", async () => {
+  const later = await paperLedger(context, memoryStore(withArchives(whole)));
+  const change = { kind: "rekey", member: idOf("dep1"), enrolment: enrolmentOf("dep7") } as const;
+  for (const wish of [{ content: { kind: "roster", change } } as const, undefined, undefined, undefined])
+    await commitPaper(later, { intervals: [[]], wish });
+
+  assert.is(later.state.treasurer?.gateway, idOf("dep1"));
+  assert.equal(billingKeepers(context, later.state), [idOf("dep2"), idOf("dep3")]);
+  assert.is(deputyOf(context, later.state), idOf("dep2"));
 });
 
 test("a home that joined late keeps the blocks from before its admission if it has the accounts", async () => {
@@ -211,10 +263,11 @@ test("a home that joined late keeps the blocks from before its admission if it h
   assert.equal([await baseWith(800), await baseWith(0)], [0, 300]);
 });
 
-test("a keeper that moves out keeps its blocks unless the treasurer stays, also before the first bill", async () => {
-  const daysAfter = async (...leavers: string[]) => {
+test("a keeper that moves out keeps its blocks unless the treasurer and a copy stay, also before the first bill", async () => {
+  const daysAfter = async (leavers: readonly string[], successor?: string) => {
     const store = memoryStore(withArchives(whole));
     const later = await paperLedger(context, store);
+    if (successor) await commitPaper(later, { intervals: [[]], wish: handover(successor, 2) });
     for (const member of leavers.map(idOf)) {
       const wish: Wish = { content: { kind: "roster", change: { kind: "revoke", member } } };
       for (const one of [wish, undefined, undefined, undefined])
@@ -229,9 +282,11 @@ test("a keeper that moves out keeps its blocks unless the treasurer stays, also 
     return Promise.all(days);
   };
 
-  assert.equal(await daysAfter("dep1"), [800]);
-  assert.equal(await daysAfter("dep2"), [0]);
-  assert.equal(await daysAfter("dep1", "dep2"), [800, 800]);
+  assert.equal(await daysAfter(["dep1"]), [800]);
+  assert.equal(await daysAfter(["dep2"]), [0]);
+  assert.equal(await daysAfter(["dep1", "dep2"]), [800, 800]);
+  assert.equal(await daysAfter(["dep1"], "dep4"), [0]);
+  assert.equal(await daysAfter(["dep1", "dep2"], "dep4"), [800, 800]);
 });
 
 test.run();

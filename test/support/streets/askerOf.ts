@@ -14,7 +14,11 @@ const MAX_ANSWER_BYTES = 262_144;
 const BLOCKS_AN_ANSWER = 10;
 
 /** Returns the modules that fetch snapshots, the membership history and old blocks from `store`. */
-export function askerOf(context: LedgerContext, store: LedgerStore): BackfillModules {
+export function askerOf(
+  context: LedgerContext,
+  store: LedgerStore,
+  blocksAnAnswer = BLOCKS_AN_ANSWER,
+): BackfillModules {
   const sources = { context, store, maxAnswerBytes: MAX_ANSWER_BYTES };
   const after = (_delayMs: number, run: () => void) => {
     queueMicrotask(run);
@@ -22,7 +26,7 @@ export function askerOf(context: LedgerContext, store: LedgerStore): BackfillMod
   };
   const ask = async (request: Uint8Array) => {
     const read = readSnapshotRequest(request, context.roster);
-    if (read.kind !== "accept") return blocksFor(context, store, request);
+    if (read.kind !== "accept") return blocksFor(context, store, request, blocksAnAnswer);
     return read.value.kind === "piece"
       ? answerSnapshot(sources, read.value)
       : answerRosterHistory(sources, read.value);
@@ -34,12 +38,13 @@ async function blocksFor(
   { roster }: LedgerContext,
   store: LedgerStore,
   request: Uint8Array,
+  count: number,
 ): Promise<Uint8Array> {
   const head = (await store.head())?.height ?? height(0);
   const read = readSyncRequest(request, roster, head);
   if (read.kind !== "accept") throw new Error(read.code);
   const blocks: StoredBlock[] = [];
-  while (blocks.length < BLOCKS_AN_ANSWER) {
+  while (blocks.length < count) {
     const stored = await store.block(height(read.value.head + 1 + blocks.length));
     if (stored === null) break;
     blocks.push(stored);

@@ -74,6 +74,7 @@ export class RelayKeeper {
   readonly #healAtMs = new Map<ConfiguredRelay, number>();
   /** The neighbours that are linked or were linked a moment ago. */
   readonly #linkedAtMs = new Map<string, number>();
+  #required: readonly string[] = [];
   #isOneOwed = false;
   #cancel: Cancel = () => {};
 
@@ -107,6 +108,11 @@ export class RelayKeeper {
     this.#isOneOwed = true;
   }
 
+  /** Keeps links with these neighbours besides the routes, because requests are not forwarded. */
+  keepLinksWith(peerIds: readonly string[]): void {
+    this.#required = peerIds;
+  }
+
   #check(): void {
     if (this.#abort.signal.aborted) return;
     const { relays, roster, layer, clock } = this.#options;
@@ -133,13 +139,17 @@ export class RelayKeeper {
   #linkThrough(relay: ConfiguredRelay): void {
     const { layer } = this.#options;
     const dialled = new Set(this.#busy.values());
-    const next = this.#wantedThrough(relay).find(
+    const forRoutes = this.#wantedThrough(relay);
+    const required = this.#required.filter((peerId) => layer.linkWith(peerId) === null);
+    const next = [...forRoutes, ...required].find(
       (peerId) => !dialled.has(peerId) && this.#mayTry(relay, peerId),
     );
     if (next === undefined || this.#linkedAtMs.has(next)) return;
     void this.#try(relay, next, "relay.link", layer.dialThrough(relay, next, this.#abort.signal)).then(
       (isLinked) => {
         if (isLinked) this.#isOneOwed = false;
+        // A required neighbour that is offline says nothing about the relay.
+        else if (!forRoutes.includes(next)) return;
         this.#failedDials.set(relay, isLinked ? 0 : (this.#failedDials.get(relay) ?? 0) + 1);
       },
     );

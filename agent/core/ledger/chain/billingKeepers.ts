@@ -12,14 +12,9 @@ import type { LedgerState } from "../state/state.ts";
 
 /** Returns the treasurer's deputy, or null if there is no treasurer or no other voter. */
 export function deputyOf(context: LedgerContext, state: LedgerState): MemberId | null {
-  return state.treasurer === undefined ? null : (billingKeepers(context, state)[1] ?? null);
-}
-
-/** Returns true for the treasurer and the deputy, and for a street's first two voters until a treasurer is named. */
-export function isBillingKeeper(context: LedgerContext, state: LedgerState, member: MemberId): boolean {
-  // A site has no treasurer, and its policy already names what its bills need.
-  const isSite = state.treasurer === undefined && (state.roster.points ?? []).length > 0;
-  return !isSite && billingKeepers(context, state).includes(member);
+  const treasurer = state.treasurer?.gateway;
+  if (treasurer === undefined) return null;
+  return billingKeepers(context, state).find((id) => id !== treasurer) ?? null;
 }
 
 /** Returns the deputy for the treasurer, the treasurer for the deputy, and null for any other member. */
@@ -35,13 +30,17 @@ export function otherBillingKeeper(
 }
 
 /**
- * Founders come first, because they have seen every block anyway. A gateway that stays offline loses its vote, and
- * with it this task.
+ * Returns the treasurer and the deputy, or the first two voters while no treasurer is on the roster. Founders come
+ * first, because they have seen every block anyway. A gateway that stays offline loses its vote, and with it this task.
  */
-function billingKeepers(context: LedgerContext, state: LedgerState): readonly MemberId[] {
+export function billingKeepers(context: LedgerContext, state: LedgerState): readonly MemberId[] {
+  // A site has no treasurer, and its policy already names what its bills need.
+  if (state.treasurer === undefined && (state.roster.points ?? []).length > 0) return [];
+
   const { members } = contextAt(context, state, state.height).roster;
   const voters = members.filter(({ isVoter }) => isVoter).map(({ id }) => id);
   const founders = context.genesis.members.map(({ body }) => enrolledMember(body));
-  const named = state.treasurer === undefined ? [] : [state.treasurer.gateway];
+  // The ledger still names a treasurer's key that has moved out or has been replaced.
+  const named = members.map(({ id }) => id).filter((id) => id === state.treasurer?.gateway);
   return [...new Set([...named, ...founders.filter((id) => voters.includes(id)), ...voters])].slice(0, 2);
 }

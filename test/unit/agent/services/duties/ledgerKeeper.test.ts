@@ -24,6 +24,7 @@ test("measures the free space at every check, and the ledger's files only after 
       changeAbove: async () => null,
       sizeBytes: async () => ++counts.files,
     },
+    transport: {},
     disk: { status: async () => ({ freeBytes: ++counts.space }) },
   } as never);
   await keeper.start();
@@ -56,6 +57,7 @@ test("erases damaged copies after the retention, but not by an untrusted clock o
       statements: { ranges: async () => [] },
       voteJournal: { forgetBlocksBelow: async () => {} },
       disk: { eraseDamagedBefore: async (beforeMs) => ages.push((clock.nowMs() - beforeMs) / DAY_MS) },
+      transport: {},
       isBehind: () => true,
       onFault: (error) => ages.push(error),
     } as never);

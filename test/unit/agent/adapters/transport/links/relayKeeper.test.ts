@@ -101,6 +101,20 @@ test("adds a link each time that the existing ones do not deliver its readings",
   keeper.stop();
 });
 
+test("also links with a required neighbour, and does not blame the relay while that one is offline", async () => {
+  const { clock, keeper, away, links } = scene(["a", "b", "c", "d"], ["a", "b"]);
+  away.add("d");
+  keeper.start();
+  keeper.keepLinksWith(["d"]);
+  await clock.advance(120_000);
+  assert.is(keeper.statuses()[0]?.isSilent, false);
+
+  away.clear();
+  await clock.advance(35_000);
+  assert.equal([...links.keys()], ["a", "b", "d"]);
+  keeper.stop();
+});
+
 test("stops reporting a relay when the neighbour that it could not reach returns directly", async () => {
   const { clock, keeper, away, links } = scene(["a"]);
   away.add("a");
