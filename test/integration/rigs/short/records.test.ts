@@ -1,4 +1,7 @@
-/** Short runs of the rigs for records and for the surplus signal. Debian has no Kubo, so records run without external stores. */
+/**
+ * Short runs of the rigs for records, copies and the surplus signal. Debian has no Kubo, so records run without
+ * external stores.
+ */
 import { testShortRuns } from "./shortRuns.ts";
 
 testShortRuns([
@@ -6,6 +9,11 @@ testShortRuns([
     rig: "records",
     does: "stores, shares and erases a record",
     prints: [/^ok +files of it anywhere: \[\]$/m, /^[1-9]\d* checks passed, 0 failed$/m],
+  },
+  {
+    rig: "copies",
+    does: "keeps the copies within 1 MB of writes and of traffic a day",
+    prints: [/^the treasurer, written: 0\.[1-9]\d MB a day/m, /^4 checks passed, 0 failed$/m],
   },
   {
     rig: "surplus-homes",
