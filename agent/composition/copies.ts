@@ -39,6 +39,7 @@ export async function openCopiesIo(modules: CopiesModules): Promise<CopiesIo> {
       namedFiles: [configFile, config.genesisFile],
       files: recordFiles(join(directory, "own"), MAX_MANIFEST_BYTES),
       copier,
+      position: modules.position,
       contents: contentsOf(modules),
     }),
     held: heldCopyFolders(directory),

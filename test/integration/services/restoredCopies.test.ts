@@ -88,4 +88,22 @@ test("two gateways with the same keys that take turns do not replace the changes
     }
   }));
 
+test("an archive that has gone from the card comes back once, unless the ledger ends before it", () =>
+  withCopies({}, async (street) => {
+    const pruned = "statements/1-1.1-2.cbor.gz";
+    const remove = async (path) => {
+      await rm(join(street.card("dep1").directory, path));
+      await street.pass(1);
+    };
+    for (const path of [ARCHIVE, pruned]) await street.write("dep1", path, "archive");
+    await street.pass(1);
+    await remove(ARCHIVE);
+    await assertHeld(street, ARCHIVE, undefined);
+
+    await remove(pruned);
+    await assertHeld(street, pruned, "archive");
+    await remove(pruned);
+    await assertHeld(street, pruned, undefined);
+  }));
+
 test.run();
