@@ -7,9 +7,13 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { systemClock } from "../../agent/adapters/clock/systemClock.ts";
 import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
+import { secretsOfWords } from "../../agent/app/admin/spareKey.ts";
 import { runFounding } from "../../agent/app/founding/runFounding.ts";
 import { ownClaimCode } from "../../agent/config/stored/claimCodeFile.ts";
+import { readPendingTransactions } from "../../agent/config/stored/pendingTransactions.ts";
+import { toHex } from "../../agent/core/bytes.ts";
 import { showShortCode } from "../../agent/core/membership/shortCode.ts";
+import { publicKeyOf } from "../../agent/core/signature.ts";
 import { scanLine } from "../../drivers/commissioning/scan.ts";
 import { freePorts } from "../support/base/freePorts.ts";
 import { modbusServer, withServer } from "../support/base/loopbackServer.ts";
@@ -48,7 +52,12 @@ test("two homes with meters found a street, with no browser error and no request
       await withHome(root, "a", board, (one) =>
         withHome(root, "b", board, async (other) => {
           const tabs = [await setUp(browser, one, "Haus 5"), await setUp(browser, other, "Haus 7")] as const;
-          await foundStreet(...tabs);
+          const spare = publicKeyOf(secretsOfWords(await foundStreet(...tabs)).ledger);
+          const waiting = await readPendingTransactions(one.directory);
+          assert.equal(
+            waiting.map(({ read }) => toHex(read.value.transaction.content.deed.successor)),
+            [spare, spare].map(toHex),
+          );
           for (const { directory } of [one, other]) {
             const { roster, genesis } = await streetAt(directory);
             const { currency, supplierPaidBy, week } = genesis.policies[0]?.policy.tariff ?? {};
@@ -110,7 +119,8 @@ async function setUp(browser: Chromium, { url, code, line }: Home, name: string)
   return tab;
 }
 
-async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
+/** Returns the words of the spare key, which stay valid although the first attempt is refused. */
+async function foundStreet(founder: Tab, neighbour: Tab): Promise<string> {
   await neighbour.press("Join a street on this network");
   await neighbour.sees("This home’s setup code");
   const code = await neighbour.evaluate("document.querySelector('.display').textContent");
@@ -145,7 +155,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.fill("Passphrase", PASSPHRASE);
   await founder.fill("Confirm passphrase", PASSPHRASE);
   await founder.press("Create the street");
-  await keepSpareWords(founder);
+  const words = await keepSpareWords(founder);
   await founder.sees("in their setup wizard, then try again: haus-7.");
   assert.match(founder.faults.pop() ?? "", "status of 409");
   await neighbour.sees("Up to 3 neighbours keep copies");
@@ -160,6 +170,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.sees("Lindenstraße, 2 homes");
   // The neighbour learns the typed name from the agents, which do not run here.
   await neighbour.sees("lindenstrasse, 2 homes");
+  return words;
 }
 
 async function withHome(
