@@ -41,7 +41,7 @@ function withLostQuorum(use) {
     );
     await Promise.all(HOMES.map((name) => street.start(name)));
     await street.nextBlock();
-    await street.run(`admin successor ${SPARE.publicKey} --admin-keys ~/admin --data ~/${ADMIN}`);
+    await street.run(`admin successor ${SPARE.publicKey} --yes --admin-keys ~/admin --data ~/${ADMIN}`);
     for (let block = 0; block < 2; block++) await street.nextBlock();
 
     for (const name of [LOST, KEPT]) await street.end(name, "SIGKILL");
