@@ -96,7 +96,7 @@ const exported = Buffer.from((await asked(pruned, ["ledger", "export", "--format
 async function gapsOf(disk: ReturnType<typeof withArchives>) {
   const keeper = new LedgerKeeper({
     ...modulesOf(disk),
-    ledger: { state: head },
+    ledger: { state: head, next: context },
     clock: new FakeClock(),
     disk: { status: async () => ({ freeBytes: 0 }) },
   } as never);
