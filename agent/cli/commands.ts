@@ -176,7 +176,7 @@ const ADMINISTRATION: Rows = {
   },
   recover: {
     summary: "prepare to recover a street that has lost its quorum",
-    load: async (base) => (await import("./admin/renounce.ts")).renounceCommand(await withMeters(base)),
+    load: async (base) => (await import("./site/alone.ts")).recoverCommand(await withMeters(base)),
   },
   region: {
     summary: "run and use a regional service for many streets",

@@ -8,6 +8,7 @@ import type { BackupCopier, CopierModules, GatherContents } from "../app/backup/
 import type { CopiedGateway } from "../app/backup/copyContents.ts";
 import { MAX_MANIFEST_BYTES } from "../app/backup/copyManifest.ts";
 import { ownCopyStore } from "../app/backup/ownCopyStore.ts";
+import { readsSiteMeters } from "../config/settings/secondCopy.ts";
 import { chainIdOf } from "../core/membership/genesis.ts";
 import type { CopiesIo } from "../ports/copies.ts";
 import type { RunningLedger } from "../ports/treasury.ts";
@@ -33,14 +34,18 @@ export async function openCopiesIo(modules: CopiesModules): Promise<CopiesIo> {
     return loading;
   };
 
+  const gather = contentsOf(modules);
+  const isSite = readsSiteMeters(config) || config.secondCopy !== undefined;
+  const site = isSite ? await import("./secondCopy.ts") : null;
   return {
+    ...(site && { secondCopy: site.secondCopyIo({ ...modules, copier, gather }) }),
     own: ownCopyStore({
       dataDirectory,
       namedFiles: [configFile, config.genesisFile],
       files: recordFiles(join(directory, "own"), MAX_MANIFEST_BYTES),
       copier,
       position: modules.position,
-      contents: contentsOf(modules),
+      contents: gather,
     }),
     held: heldCopyFolders(directory),
     line: await recordChannel(modules.visitorAccess.node, modules, BACKUP_COPY_PROTOCOL),
@@ -55,6 +60,7 @@ function contentsOf(modules: CopiesModules): GatherContents {
 
     // Keys that a failing card has damaged must not replace the copy that has the sound ones.
     await loadKeys(join(modules.config.dataDirectory, "keys"));
-    return gatherCopy(modules);
+    if (!readsSiteMeters(modules.config)) return gatherCopy(modules);
+    return (await import("../app/backup/siteCopy.ts")).gatherSiteCopy(modules, modules.ledger);
   };
 }

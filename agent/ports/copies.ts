@@ -3,6 +3,7 @@ import type { Hash } from "../core/hash.ts";
 import type { MemberId } from "../core/membership/address.ts";
 import type { BackupIndex, CopyHead } from "../core/records/backupCopy.ts";
 import type { RecordChannel, RecordFiles } from "./records.ts";
+import type { SecondCopyIo } from "./secondCopy.ts";
 import type { RunningLedger } from "./treasury.ts";
 
 /** An index, and the means to read its blocks. A block is not yet verified, and is null if it is unavailable. */
@@ -44,6 +45,8 @@ export type CopiesIo = {
   readonly own: OwnCopyStore;
   readonly held: HeldCopyStore;
   readonly line: RecordChannel;
+  /** Is absent unless this gateway reads a site's meters or has chosen a second copy. */
+  readonly secondCopy?: SecondCopyIo;
 };
 
 export type OpenCopies = (

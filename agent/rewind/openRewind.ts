@@ -1,4 +1,5 @@
 /** Rewinds the ledger of a stopped gateway, together with the files that refer to its blocks. */
+
 import { join } from "node:path";
 import { copyOutboxEmptied } from "../adapters/journal/fileOutbox.ts";
 import { copyWithoutVotes } from "../adapters/journal/fileVoteJournal.ts";
@@ -8,6 +9,7 @@ import { commitRewind, completeRewind } from "../adapters/store/rewindFiles.ts";
 import { archiveFileName, statementFiles } from "../adapters/store/statementFiles.ts";
 import { storedWaiting } from "../app/admin/readQueue.ts";
 import { rewound } from "../app/admin/stoppedQueue.ts";
+import { noteUsedNumber } from "../config/stored/billNumberFiles.ts";
 import { CHANGES_FILE_NAME, changeFile } from "../config/stored/changeFile.ts";
 import { PENDING_DIRECTORY, storePendingTransaction } from "../config/stored/pendingTransactions.ts";
 import type { CertifiedState } from "../core/ledger/chain/certifiedState.ts";
@@ -44,12 +46,13 @@ export async function openRewind(
     await refuseOtherGenesis({ store, entered: null }, context);
     const statements = statementFiles(join(dataDirectory, STATEMENTS));
     const waiting = await storedWaiting(dataDirectory);
-    const { plan, head } = await planRewind({ context, store, statements, waiting }, nowMs);
+    const { plan, head, lastBill } = await planRewind({ context, store, statements, waiting }, nowMs);
     const archives = (await statements.ranges())
       .filter(({ last }) => last > plan.to.height)
       .map((range) => join(STATEMENTS, archiveFileName(range)));
     const paths = [LEDGER, VOTES, ...OUTBOXES, PENDING_DIRECTORY, CHANGES_FILE_NAME, ...archives];
     const apply = async () => {
+      await noteUsedNumber(dataDirectory, lastBill);
       await commitRewind(dataDirectory, { paths, nowMs }, async (staged) => {
         await writeLedger(store, join(staged, LEDGER), head);
         await writeJournals(dataDirectory, staged, plan);

@@ -47,7 +47,10 @@ export type Agreement = {
   readonly votesCast: () => number;
   /** Returns what is known about this gateway's public reachability. */
   readonly reachability: () => Reachability;
-  readonly search: Pick<NeighbourSearch, "seemsAlone" | "lacksKnownBlocks" | "continueAlone">;
+  readonly search: Pick<
+    NeighbourSearch,
+    "seemsAlone" | "hasOnlyWitnesses" | "lacksKnownBlocks" | "continueAlone"
+  >;
 };
 
 type AgreementModules = SharedServices & AgreementParts;
@@ -90,7 +93,7 @@ export async function startAgreement(
   votingRight.onChange((isVoter) => consensus.setVoting(isVoter));
   const validate = gossipValidatorOf(voting, consensus);
   poolHeld(voteJournal.held(), modules, ledger.state);
-  const sync = syncOf(voting, consensus, validate);
+  const sync = syncOf(voting, consensus, validate, (peerId) => search.noteLevel(peerId));
   missing.listen(() => sync.kick());
   const backlogFetch = new BacklogFetch({ ...modules, consensus, validate });
   backlog.listen((lacked) => backlogFetch.fetch(lacked));
@@ -190,7 +193,12 @@ function publishVote({ publisher, onVoted }: VotingModules, message: Message): v
   onVoted();
 }
 
-function syncOf(modules: VotingModules, consensus: ConsensusService, validate: GossipValidator): SyncService {
+function syncOf(
+  modules: VotingModules,
+  consensus: ConsensusService,
+  validate: GossipValidator,
+  onLevel: (peerId: string) => void,
+): SyncService {
   const publish = (message: Message) => publishVote(modules, message);
   return new SyncService({
     ...modules,
@@ -198,6 +206,7 @@ function syncOf(modules: VotingModules, consensus: ConsensusService, validate: G
     validate,
     onLevel: (peerId) => {
       modules.heard.noteLevel();
+      onLevel(peerId);
       rejoinInStreetOfTwo({ ...modules, consensus, publish }, peerId);
     },
   });

@@ -6,6 +6,7 @@ import type { Route } from "playwright-core";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openZip } from "../../agent/input/zipArchive.ts";
+import { en } from "../../agent/ui/backup/texts/en.ts";
 import { hourAt } from "../support/accounts/billedStreet.ts";
 import { chargedCents } from "../support/accounts/billSums.ts";
 import { hledger } from "../support/accounts/hledger.ts";
@@ -104,7 +105,7 @@ test("a manager of 24 flats records a past move, and bills and settles what the 
     await does(tab, "Record 1 move");
     await tab.sees("You have recorded 1 move.");
     await untilFinal(tab, house);
-    const bills = await issueBills(tab, house);
+    const bills = await issueBills(tab, house, () => keepBackup(tab, house));
     await importStatement(tab, house, bills);
     await checkSettled(tab, house);
     assert.match(bills.map(({ name }) => name).join(), "Ada Example");
@@ -166,12 +167,17 @@ async function moveOut(tab: Tab, file: string): Promise<void> {
 }
 
 /** Checks that the export equals the blocks' charges to the cent, and returns what the PDFs ask for. */
-async function issueBills(tab: Tab, gateway: MonthGateway): Promise<readonly Transfer[]> {
+async function issueBills(
+  tab: Tab,
+  gateway: MonthGateway,
+  beforeFiles = async () => {},
+): Promise<readonly Transfer[]> {
   await does(tab, "Bills");
   await shows(tab, "The bills match");
   await does(tab, "Issue ");
   await tab.sees("You have issued");
   await untilFinal(tab, gateway);
+  await beforeFiles();
   const rows = csvRows(await download(tab, gateway, "Bookkeeping export")).filter(
     ({ type }) => type !== "rounding",
   );
@@ -189,6 +195,16 @@ async function issueBills(tab: Tab, gateway: MonthGateway): Promise<readonly Tra
   const [, firstBill] = [...files].find(([name]) => name.endsWith(".html"))!;
   assert.ok((await printedPages(firstBill())) <= 2, "a bill's web page prints on at most two pages");
   return transfersIn(files);
+}
+
+/** A site without a witness or a stick gives out its bills only after a backup. */
+async function keepBackup(tab: Tab, { directory }: MonthGateway): Promise<void> {
+  await shows(tab, "as soon as they have a second copy");
+  assert.is(await tab.page.getByText("Bookkeeping export").count(), 0);
+  await does(tab, "Download a backup");
+  await tab.does([en.backup.password, PASSWORD], en.backup.make, en.backup.download);
+  await tab.saveDownload(directory);
+  await tab.page.goBack();
 }
 
 async function printedPages(html: Uint8Array): Promise<number> {

@@ -47,7 +47,7 @@ export type Accounting = (
   | {
       readonly kind: "site";
       readonly site: OpenAccounts;
-      /** The bills that are signed, but in no block yet. */
+      /** The bills that are signed, but in no block or no second copy yet. */
       readonly waitingBills: readonly BillEntry[];
     }
   | { readonly kind: "street"; readonly street: StreetAccounts }
@@ -84,7 +84,7 @@ export type Accounting = (
   planBills(order: BillOrder): Promise<BillsPlan>;
   /** Lists the issued bills that no longer match their inputs. */
   differences(reach: Reach): Promise<readonly Difference[]>;
-  /** Returns a period's bills that are issued and not replaced, or none while one is waiting for its block. */
+  /** Returns a period's bills that are issued and not replaced, or none while one is waiting. */
   issuedBills(period: Period): Promise<readonly BillDocument[]>;
   /** Returns an issued bill, also one that was replaced, or null if there is none with that number. */
   bill(number: number, options?: { readonly mayBeWaiting: boolean }): Promise<BillDocument | null>;

@@ -3,6 +3,7 @@
 import { join } from "node:path";
 import type { Config } from "../../config/settings/schema.ts";
 import { readRevision } from "../../config/stored/accountsStore.ts";
+import { lastCopiedBill, noteCopiedBills } from "../../config/stored/billNumberFiles.ts";
 import { COMMUNITY_DIRECTORY } from "../../config/stored/communityFile.ts";
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
@@ -10,6 +11,7 @@ import { height } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { AppError } from "../failures/appError.ts";
 import { exportBytes } from "../ledger/exportBytes.ts";
+import { headState } from "../ledger/reader/states.ts";
 import type { OpenLedger } from "../ledger/source.ts";
 import { encodeContents, gatherFiles, KEYS_DIRECTORY, readContents } from "./contents.ts";
 import { accountsPaths, encodeFullContents, encodeWithAccounts } from "./fullContents.ts";
@@ -49,6 +51,8 @@ export type WrittenBackup = {
   readonly paths: readonly string[];
   /** The newest block of a full backup. */
   readonly height: number | null;
+  /** Issues a site's bills that have waited for this backup. Call it once the whole file is delivered. */
+  noteDelivered(): Promise<void>;
 };
 
 /**
@@ -64,13 +68,16 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
   const prepared = await readFirstPart(source);
   return {
     async *write(passphrase, ledger) {
+      const isWaitedFor = ledger !== null && Number.isFinite(lastCopiedBill(dataDirectory));
+      const lastBill = isWaitedFor ? ((await headState(ledger)).accounts?.bills ?? 0) : 0;
+
       const isCurrent = (await newestEntries(dataDirectory)) === prepared.entries;
       const { names, entries, first } = isCurrent ? prepared : await readFirstPart(source);
       const paths: string[] = [];
       const onFile = (path: string) => void paths.push(path);
       const part = { entries, first, dataDirectory, passphrase, scryptCost, onFile };
       const newest = yield* ledger === null ? smallFile(part) : fullFile(part, ledger);
-      return { names, paths, height: newest };
+      return { names, paths, height: newest, noteDelivered: () => noteCopiedBills(dataDirectory, lastBill) };
     },
   };
 }

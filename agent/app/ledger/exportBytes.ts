@@ -7,7 +7,7 @@ import { encodeExportItem } from "./exportFormat.ts";
 import { readBlocks } from "./reader/blocks.ts";
 import { rosterHistoryOf } from "./reader/history.ts";
 import { certifiedBase } from "./reader/states.ts";
-import type { LedgerSource } from "./source.ts";
+import type { StateSource } from "./source.ts";
 
 /** The first and last block to export, and the oldest block that the ledger keeps. */
 export type ExportRange = { readonly from: number; readonly to: number; readonly base: Height };
@@ -17,7 +17,7 @@ export type ExportRange = { readonly from: number; readonly to: number; readonly
  * membership history and the state at the base.
  */
 export async function* exportBytes(
-  source: LedgerSource,
+  source: StateSource,
   context: LedgerContext,
   { from, to, base }: ExportRange,
 ): AsyncGenerator<Uint8Array, void> {

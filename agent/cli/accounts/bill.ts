@@ -9,6 +9,7 @@ import type { CliDependencies } from "../shared/dependencies.ts";
 import { print } from "../shared/terminal/print.ts";
 import { withAccountsOptions, withSession } from "./accountsSession.ts";
 import { billPlanLines, cancellationNotes, settingsWarnings } from "./billText.ts";
+import { copyBills } from "./copyBills.ts";
 import { doubtLines } from "./doubtText.ts";
 import { periodOptions, withSettledPeriod } from "./optionValues.ts";
 import { type AccountsFlags, confirm, printLines, type Session, warn } from "./session.ts";
@@ -65,7 +66,7 @@ async function bill(session: Session, named: readonly string[], flags: Flags): P
     warn(session, settingsWarnings(accounting.settings, bills));
   // An unwritable directory must fail before any number is used.
   if (out !== undefined) await writePrivateFiles(out, []);
-  if (!flags.draft) await issue(session, plan);
+  if (out !== undefined && !flags.draft) await issue(session, plan, flags, out);
   if (out !== undefined && bills.length > 0) {
     warn(session, await writeBills(out, accounting, { ...plan, bills }, all, dependencies.terminal));
     printLines(session, [
@@ -89,17 +90,25 @@ function decisionAdvice({ from, to, correct, replace }: Flags): string {
   return `run \`edso books decide DOUBT ${run} --accept\`, or use --keep, --credit AMOUNT or --charge AMOUNT; --all in place of DOUBT decides all`;
 }
 
-async function issue(session: Session, { bills, commit, onLedger }: BillsPlan): Promise<void> {
+async function issue(
+  session: Session,
+  { bills, commit, onLedger }: BillsPlan,
+  flags: Flags,
+  out: string,
+): Promise<void> {
   if (onLedger === null && bills.some(({ standing }) => standing === "new")) {
     assertIssuable(session.accounting);
     await confirm(session, "Issue these bills?");
   }
   const submitted = await commit(session.signer);
-  await onLedger?.untilIssued(submitted, (atMostMs) =>
+  if (onLedger === null) return;
+
+  await onLedger.untilIssued(submitted, (atMostMs) =>
     printLines(session, [
       `waiting up to ${Math.ceil(atMostMs / 60_000)} min for the block with the bills; if you press Ctrl-C, run the same command again to resume`,
     ]),
   );
+  await copyBills(session, flags, bills, out);
 }
 
 function ignoredKeyWarnings({ adminKey, adminKeys, passphraseFile }: Flags): readonly string[] {

@@ -15,7 +15,6 @@ import type { MeterDependencies, RenouncedEpoch } from "../shared/dependencies.t
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { wrapped } from "../shared/terminal/text.ts";
-import { aloneCommand } from "./alone.ts";
 
 type Flags = GatewayFlags & { readonly out: string; readonly force?: boolean; readonly json?: boolean };
 
@@ -27,7 +26,7 @@ export function renounceCommand(dependencies: MeterDependencies): Command {
     .option("--force", "report even if another recovery of this epoch was or may have been signed")
     .option("--json", "print the result as JSON")
     .action((flags: Flags) => renounce(flags, dependencies));
-  return recover.addCommand(aloneCommand(dependencies));
+  return recover;
 }
 
 async function renounce(flags: Flags, dependencies: MeterDependencies): Promise<void> {

@@ -74,29 +74,36 @@ async function writeCopy(home: string, flags: Flags, dependencies: MeterDependen
 }
 
 async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<void> {
-  const { version, terminal, env, loadIdentity, nowMs, scryptCost } = dependencies;
+  const { terminal } = dependencies;
+  const passphraseOf = ({ name }: Config) => newPassphrase(flags, terminal, name);
+  const { config, names, paths, height } = await writeBackup(flags, passphraseOf, dependencies);
+  const ledger = height === null ? [] : [`the ledger up to height ${height}`];
+  const parts = [...names, ...foldersOf(paths), ...ledger];
+  terminal.out(wrapped(summaryText(flags, config, parts), terminal.columns));
+}
+
+/** Writes a backup to a new file. It asks for the passphrase only once the gateway's files are known to be usable. */
+export async function writeBackup(
+  flags: Flags,
+  passphraseOf: (config: Config) => Promise<string>,
+  dependencies: MeterDependencies,
+): Promise<WrittenBackup & { readonly config: Config }> {
+  const { terminal, env } = dependencies;
   const { out: path } = flags;
   const config = configOf(flags, dependencies);
   if (existsSync(path)) throw new AppError("CLI_FILE_EXISTS", { path });
-  const backup = await prepareBackup({
-    configFile: configPath(flags, env),
-    config,
-    version,
-    loadIdentity,
-    nowMs,
-    scryptCost,
-  });
-  const passphrase = await newPassphrase(flags, terminal, config.name);
+  const backup = await prepareBackup({ ...dependencies, configFile: configPath(flags, env), config });
+  const passphrase = await passphraseOf(config);
+
   const watch: BackupLedger["watch"] = (items, total) =>
     withProgressOver(terminal, { label: "Backing up", total, unit: "blocks" }, items);
-  const { names, paths, height } = await (flags.full === true
+  const written = await (flags.full === true
     ? withLedger(flags, "agent-first", dependencies, (source, context) =>
         save(path, () => backup.write(passphrase, { source, context, watch })),
       )
     : save(path, () => backup.write(passphrase, null)));
-  const ledger = height === null ? [] : [`the ledger up to height ${height}`];
-  const parts = [...names, ...foldersOf(paths), ...ledger];
-  terminal.out(wrapped(summaryText(flags, config, parts), terminal.columns));
+  await written.noteDelivered();
+  return { ...written, config };
 }
 
 /** Starts again if the accounts change meanwhile, because a scheduled backup has nobody to repeat it. */

@@ -55,13 +55,13 @@ function votingNotes(ledger: RestoredLedger | null, hasNeighbours: boolean): rea
   if (hasNeighbours || !ledger.isOnlyGateway)
     return [
       `The ledger is restored up to height ${ledger.height}. The gateway fetches newer blocks and does not vote at first (AMNESIA).`,
-      "The other voters restore its vote. If it was the only voter, it needs a successor: see docs/guides/recovery.md#recover-a-site.",
+      "The other voters restore its vote. If it was the only voter, run `edso recover alone` once its witness has answered.",
     ];
   return [
     `The ledger is restored up to height ${ledger.height}.`,
     "The backup names no other gateway, so this one waits for any neighbour or witness that has joined since. If it is still the only gateway, start it and run `edso recover alone`. In that case:",
     "Energy since the backup is settled from the meter registers. Enter any later payments, adjustments and tenant moves again.",
-    "Bills that were issued after the backup are unknown here, and their numbers will be used again.",
+    "If bills were issued after the backup, add --last-bill with the number of the last one.",
     "SEPA files that were created after the backup are unknown too. Do not upload their orders a second time.",
     "See docs/guides/recovery.md#after-restoring-a-backup.",
   ];

@@ -8,10 +8,12 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
 import { makeGatewayOwn } from "../../app/access/makeGatewayOwn.ts";
+import { newBackupCode } from "../../app/backup/backupCodeFile.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { payerOfFile } from "../../config/policy/compileTariff.ts";
 import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import type { LineConfig } from "../../config/settings/schema.ts";
+import { SECOND_COPIES, type SecondCopy } from "../../config/settings/secondCopy.ts";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
 import { readGenesisLayers } from "../../config/stored/genesisFile.ts";
 import {
@@ -45,6 +47,7 @@ import { collect, portOption } from "../shared/options/values.ts";
 import { PRICE_FLAGS, type PriceFlags, withPriceOptions } from "../shared/prices/priceOptions.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { firstTariff, NO_PRICES, signedBy } from "../tariff/firstTariff.ts";
+import { askSecondCopy, secondCopyStep } from "./secondCopy.ts";
 import { ADMIN_KEYS_OPTION } from "./stoppedGateway.ts";
 
 type Flags = PriceFlags & {
@@ -60,6 +63,7 @@ type Flags = PriceFlags & {
   readonly listen?: readonly string[];
   readonly address?: readonly string[];
   readonly join?: string;
+  readonly secondCopy?: SecondCopy | undefined;
 };
 
 type Terms = Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "timeLapse">;
@@ -67,7 +71,7 @@ type Terms = Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "tim
 const FIRST_GATEWAY = "gateway";
 
 export function siteInitCommand(dependencies: MeterDependencies): Command {
-  const init = new Command("init")
+  const command = new Command("init")
     .description("create the keys, configuration and ledger of a new site")
     .requiredOption("--name <name>", "name of the site, or of this gateway with --join")
     .requiredOption("--data <dir>", "data directory to create")
@@ -85,8 +89,11 @@ export function siteInitCommand(dependencies: MeterDependencies): Command {
         ...PRICE_FLAGS,
       ]),
     );
-  return withPriceOptions(init, "site")
+  return withPriceOptions(command, "site")
     .option("--island", "the site is off-grid, with no supplier and no main meter")
+    .addOption(
+      new Option("--second-copy <place>", "where the site keeps its second copy").choices(SECOND_COPIES),
+    )
     .option(...ADMIN_KEYS_OPTION)
     .option("--interval-seconds <s>", "length of an interval in seconds", "900")
     .option("--listen <multiaddr>", `address to listen on (default: ${DEFAULT_LISTEN})`, collect)
@@ -95,17 +102,22 @@ export function siteInitCommand(dependencies: MeterDependencies): Command {
       new Option(
         "--join <genesis>",
         "join the site of this genesis file as a witness or successor",
-      ).conflicts(["policy", "island", "intervalSeconds", "adminKeys", ...PRICE_FLAGS]),
+      ).conflicts(["policy", "island", "secondCopy", "intervalSeconds", "adminKeys", ...PRICE_FLAGS]),
     )
-    .action((flags: Flags) =>
-      flags.join === undefined ? createSite(flags, dependencies) : joinSite(flags.join, flags, dependencies),
-    );
+    .action((flags: Flags) => init(flags, dependencies));
+}
+
+async function init(flags: Flags, dependencies: MeterDependencies): Promise<void> {
+  if (flags.join !== undefined) return joinSite(flags.join, flags, dependencies);
+  if (flags.line === undefined)
+    throw usageError("a site needs at least one bus", "add --line a=/dev/serial/by-id/…");
+
+  const secondCopy = flags.secondCopy ?? (await askSecondCopy(dependencies.terminal));
+  await createSite({ ...flags, secondCopy }, dependencies);
 }
 
 /** Creates a new site. The genesis is written last, so an interrupted attempt can simply be run again. */
 async function createSite(flags: Flags, dependencies: MeterDependencies): Promise<void> {
-  if (flags.line === undefined)
-    throw usageError("a site needs at least one bus", "add --line a=/dev/serial/by-id/…");
   const plan = planOf(flags, { name: FIRST_GATEWAY, microgridId: flags.name }, dependencies);
   const terms = timingOf(
     { ...flags, firstInterval: "now", termMax: "96", timeLapse: "1" },
@@ -139,8 +151,9 @@ async function createSite(flags: Flags, dependencies: MeterDependencies): Promis
     `created site ${flags.name}, ${body.mode}, ${prices.length === 0 ? "WITHOUT PRICES: nothing will be charged" : `with the prices from ${flags.policy ?? "the options"}`}`,
     ...(first?.shown ?? []),
     "next:",
-    `  1. copy ${keys} and ${GENESIS_FILE_NAME} off this computer; you need them to replace this gateway`,
+    `  1. ${secondCopyStep(flags.secondCopy)}`,
     `  2. edso site import LIST.csv --data ${flags.data}${flags.adminKeys ? ` --admin-keys ${keys}` : ""}`,
+    ...(flags.adminKeys ? [`  3. copy ${keys} off this computer, because no backup contains it`] : []),
     ...(prices.length === 0 ? [NO_PRICES] : []),
   ]);
 }
@@ -168,7 +181,8 @@ async function finish(
   await replaceDurably(join(directory, GENESIS_FILE_NAME), genesis, { mode: 0o644 });
   const code = await new OwnerFiles(directory, randomBytes).firstCode();
   const owner = code === null ? [] : [`  owner code ${code} (use it once to set the web UI's password)`];
-  terminal.out(wrapped([made, ...owner, ...next, ""].join("\n"), terminal.columns));
+  const backup = `  backup code ${await newBackupCode(directory)} (write it down; only it opens this gateway's copies)`;
+  terminal.out(wrapped([made, ...owner, backup, ...next, ""].join("\n"), terminal.columns));
 }
 
 /**
@@ -201,10 +215,11 @@ function planOf(
       "two buses have the same name",
       "give each bus its own name: --line a=PORT --line b=PORT",
     );
+  const { secondCopy } = flags;
   const reach = { listen: flags.listen ?? [DEFAULT_LISTEN], addresses: flags.address };
   return checkedPlan(
     flags.data,
-    { ...names, ...reach, lines, connectionRatingW: DEFAULT_RATING_W, area: DEFAULT_AREA },
+    { ...names, ...reach, lines, secondCopy, connectionRatingW: DEFAULT_RATING_W, area: DEFAULT_AREA },
     dependencies,
   );
 }

@@ -29,6 +29,7 @@ import { priceServiceSchema } from "./priceServiceSchema.ts";
 import { profileSchema } from "./profileSchema.ts";
 import { ipfsSchema, objectStoreSchema, recordsSchema } from "./recordsSchema.ts";
 import { regionSchema } from "./regionSchema.ts";
+import { secondCopyFields } from "./secondCopySchema.ts";
 import { surplusSchema } from "./surplusSchema.ts";
 
 /** The baud rates that meters use. */
@@ -246,6 +247,7 @@ export const configSchema = z.strictObject({
   priceService: priceServiceSchema,
   region: regionSchema,
   surplus: surplusSchema,
+  ...secondCopyFields,
   records: recordsSchema,
   objectStore: objectStoreSchema,
   ipfs: ipfsSchema,

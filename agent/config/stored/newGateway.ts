@@ -105,6 +105,7 @@ export type NewGateway = {
   readonly addresses?: readonly string[] | undefined;
   /** Whether the gateway may ask the home router to forward its port. */
   readonly openPort?: boolean | undefined;
+  readonly secondCopy?: ConfigInput["secondCopy"];
   /** The default depends on whether a meter can count feed-in. */
   readonly connectionRatingW?: number | undefined;
   readonly area: string;
@@ -245,13 +246,17 @@ async function signedEnrolment(
   throw new FileError("ENROLMENT_REFUSED", { why: verdict.code });
 }
 
-function configInput({ name, listen, lines, openPort = false }: NewGateway, hasRtc: boolean): ConfigInput {
+function configInput(
+  { name, listen, lines, openPort = false, secondCopy }: NewGateway,
+  hasRtc: boolean,
+): ConfigInput {
   return {
     name,
     dataDirectory: ".",
     genesisFile: "genesis.cbor",
     listen: [...listen],
     ...(openPort ? { openPort } : {}),
+    ...(secondCopy === undefined ? {} : { secondCopy }),
     ...(hasRtc ? { clock: { trust: "rtc" } } : {}),
     lines: lines.map(({ port, baudRate, parity, stopBits, meters, key, name: called }, index) => ({
       name: called,

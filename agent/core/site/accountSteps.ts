@@ -19,7 +19,7 @@ import {
   oneOf,
   tuple,
 } from "../codec.ts";
-import type { Hash } from "../hash.ts";
+import { type Hash, ZERO_HASH } from "../hash.ts";
 import { cborAccount, NAMED_ACCOUNTS, type NamedAccount, type Posting } from "../market/accounts.ts";
 import { type Currency, coinsWithUnit } from "../market/coins.ts";
 import { accountNumber, type SiteAccount, siteAccountDecoder } from "../market/siteAccount.ts";
@@ -110,6 +110,7 @@ export function accountStepText(
     case "book":
       return `${step.reason} of ${amountText(step.amount)} from ${step.from} to ${step.to}`;
     case "bill":
+      if (step.hash === ZERO_HASH) return `bill number ${step.number} left unused`;
       return `bill ${step.number} for ${step.account}${step.corrects === null ? "" : ` replacing bill ${step.corrects}`}, ${step.hash}`;
     case "cashier":
       return step.cashier === null

@@ -47,7 +47,8 @@ export type RewindModules = ChainModules & {
 type Target = { readonly state: LedgerState; readonly certified: CertifiedState | null };
 
 /**
- * Returns the rewind plan, and the block and state that become the head (null for the genesis).
+ * Returns the rewind plan, the block and state that become the head (null for the genesis), and the number of the last
+ * bill before the rewind.
  *
  * @param nowMs the correct time
  * @throws ServiceError `REWIND_NOT_AHEAD`, `REWIND_OTHER_VOTERS`, `REWIND_NO_STATE`, `LEDGER_DAMAGED`;
@@ -56,7 +57,7 @@ type Target = { readonly state: LedgerState; readonly certified: CertifiedState 
 export async function planRewind(
   modules: RewindModules,
   nowMs: UnixMs,
-): Promise<{ readonly plan: RewindPlan; readonly head: CertifiedState | null }> {
+): Promise<{ readonly plan: RewindPlan; readonly head: CertifiedState | null; readonly lastBill: number }> {
   const { context, store } = modules;
   const head = await checkChain(modules);
   const running = intervalAt(nowMs, context.genesis.intervalMs);
@@ -85,7 +86,7 @@ export async function planRewind(
       datedText(context.genesis, head, transaction.content, (id) => roster.byId.get(id)?.name ?? id),
     witnesses: gatewaysOf(roster).flatMap(({ name, isVoter }) => (isVoter ? [] : name)),
   };
-  return { plan, head: certified };
+  return { plan, head: certified, lastBill: head.accounts?.bills ?? 0 };
 }
 
 /** Refuses a street with more than one voter. A member that can ask for its vote counts too. */

@@ -9,11 +9,12 @@
 
 import { Turns } from "../../base/turns.ts";
 import { contextAt, genesisState, type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
-import { FAR_HEIGHT, onlyGatewayOf } from "../../core/ledger/state/onlyGateway.ts";
+import { FAR_HEIGHT, onlyGatewayOf, witnessesOf } from "../../core/ledger/state/onlyGateway.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { baseHeight } from "../../core/membership/epoch.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
+import { intervalAt } from "../../core/metering/interval.ts";
 import { type Height, height } from "../../core/units.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -47,6 +48,8 @@ export class NeighbourSearch {
   #wasAlone: boolean;
   /** The height of a block that names another gateway. */
   #noted: Height | null;
+  /** The height at which each peer last answered that it has no further block. */
+  readonly #levelAt = new Map<string, Height>();
   #stopListening: () => void = () => {};
 
   constructor(modules: NeighbourSearchModules) {
@@ -62,9 +65,21 @@ export class NeighbourSearch {
     return ledger.state.height < Math.max(this.#noted ?? 0, baseHeight(newestEpoch(context)));
   }
 
-  /** True while the gateway has no vote, and nothing shows that the street has another gateway. */
+  /** True while the gateway has no vote, and nothing shows that another gateway votes or has a later block. */
   get seemsAlone(): boolean {
-    return this.#modules.votingRight.isAmnesiac && this.#isOnlyGateway() && !this.lacksKnownBlocks;
+    if (!this.#modules.votingRight.isAmnesiac || this.lacksKnownBlocks) return false;
+    return this.#isOnlyGateway() || (this.hasOnlyWitnesses && this.#haveWitnessesNothingNew());
+  }
+
+  /** True if there are other gateways, and none of them can restore this one's vote. */
+  get hasOnlyWitnesses(): boolean {
+    const { context, ledger, self } = this.#modules;
+    return witnessesOf(context, ledger.state, self).length > 0;
+  }
+
+  /** Call this when a peer has no block that this gateway lacks. */
+  noteLevel(peerId: string): void {
+    this.#levelAt.set(peerId, this.#modules.ledger.state.height);
   }
 
   start(): void {
@@ -94,6 +109,15 @@ export class NeighbourSearch {
   #isOnlyGateway(): boolean {
     const { context, ledger, self } = this.#modules;
     return onlyGatewayOf(context, ledger.state) === self;
+  }
+
+  /** A former gateway that still runs would close every interval, and the witnesses would have those blocks. */
+  #haveWitnessesNothingNew(): boolean {
+    const { context, ledger, self, clock } = this.#modules;
+    const { state } = ledger;
+    const isOverdue = intervalAt(clock.nowMs(), context.genesis.intervalMs) > state.nextInterval + 1;
+    const isLevel = (peerId: string) => this.#levelAt.get(peerId) === state.height;
+    return isOverdue && witnessesOf(context, state, self).every(isLevel);
   }
 
   /** Notes the first neighbour, and deletes the note when the last one has left. */

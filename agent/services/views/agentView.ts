@@ -1,7 +1,6 @@
 /** Implements the local API. Each response is built from the running services at the time of the request. */
 
 import type { AgentView } from "../../api/agentView.ts";
-import type { CopiesApi } from "../../api/copies.ts";
 import type { StatusView } from "../../api/status.ts";
 import type { SurplusApi } from "../../api/surplus.ts";
 import type { TreasurerApi } from "../../api/treasurer.ts";
@@ -28,6 +27,7 @@ import type { CounterSeries } from "../metering/counterSeries.ts";
 import type { Profile } from "../metering/profile.ts";
 import type { DatedPrices } from "../prices/datedPrices.ts";
 import type { RecordsOnDemand } from "../records/onDemand.ts";
+import type { Copies } from "../records/startCopies.ts";
 import type { Uploads } from "../region/onDemand.ts";
 import type { Controllers } from "../surplus/startControllers.ts";
 import { admissionOf } from "./admissionNotices.ts";
@@ -66,7 +66,7 @@ export type AgentViewModules = Pick<StatusFacts, "version" | "outbox" | "refusal
     readonly duties: Duties;
     readonly records: RecordsOnDemand;
     readonly treasurer: TreasurerApi;
-    readonly copies: CopiesApi;
+    readonly copies: Copies;
     readonly prices: DatedPrices;
     readonly uploads: Uploads;
     readonly streetUploads: StreetUploads;

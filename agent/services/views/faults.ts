@@ -5,7 +5,6 @@
  * @source docs/reference/health.md
  */
 
-import type { CopiesApi } from "../../api/copies.ts";
 import type { FaultView } from "../../api/health.ts";
 import type { NoticeView, StatusView } from "../../api/status.ts";
 import { isHomeFault } from "../../core/homeFaults.ts";
@@ -27,10 +26,12 @@ import { concernsSilentInverter, meterFaults } from "../health/meterFaults.ts";
 import { meteringDifferenceFaults } from "../health/meteringDifference.ts";
 import { outboxFaults } from "../health/outboxFaults.ts";
 import { peerFaults } from "../health/peerFaults.ts";
+import { secondCopyFaults } from "../health/secondCopyFaults.ts";
 import { systemUpdateFaults, undoneUpdateFaults } from "../health/systemUpdateFaults.ts";
 import type { CounterChecks } from "../metering/counterChecks.ts";
 import type { MeterRecords } from "../metering/meterRecords.ts";
 import type { DisplayNameSharing } from "../network/displayNameSharing.ts";
+import type { Copies } from "../records/startCopies.ts";
 import type { RequestedRecovery } from "../recovery/requestedRecovery.ts";
 import type { Uploads } from "../region/onDemand.ts";
 import { admissionOf, withoutEffectsOfWaiting } from "./admissionNotices.ts";
@@ -58,7 +59,7 @@ export type FaultFacts = NoticeFacts &
     readonly displayNames: Pick<DisplayNameSharing, "all"> & { street(): string | null };
     readonly hasNetwork?: () => boolean;
     readonly treasurer: { readonly unconfirmed: MemberId | null; readonly asksToDeleteAccounts: boolean };
-    readonly copies: Pick<CopiesApi, "own">;
+    readonly copies: Pick<Copies, "own" | "secondCopy">;
     readonly update: UpdateResults;
     readonly recovery?: RequestedRecovery | null;
     readonly uploads: Pick<Uploads, "sender" | "note">;
@@ -137,6 +138,7 @@ function accountsFaults(facts: FaultFacts): readonly FoundFault[] {
     ...treasurerFaults(facts),
     ...(facts.treasurer.asksToDeleteAccounts ? [fault("TREASURER_FORMER", "warning")] : []),
     ...billingBlockFaults(facts),
+    ...secondCopyFaults(facts.copies.secondCopy?.()),
   ];
 }
 

@@ -41,7 +41,10 @@ export type StreetFacts = {
     /** Returns the number of votes cast since the agent started. */
     readonly votesCast: () => number;
     readonly supporters: () => readonly string[];
-    readonly search: Pick<NeighbourSearch, "seemsAlone" | "lacksKnownBlocks" | "continueAlone">;
+    readonly search: Pick<
+      NeighbourSearch,
+      "seemsAlone" | "hasOnlyWitnesses" | "lacksKnownBlocks" | "continueAlone"
+    >;
     readonly reachability: () => Reachability;
   };
 };

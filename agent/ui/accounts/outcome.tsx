@@ -49,7 +49,7 @@ export function ActionOutcome({ children }: Children): VNode {
   );
 }
 
-function PendingChanges({ waiting, lost, damage, isUnconfirmed }: AccountsState): VNode {
+function PendingChanges({ waiting, lost, damage, isUnconfirmed, hasUncopiedBills }: AccountsState): VNode {
   const isRefused = gatewayStatus.value?.health?.faults.some(({ code }) => code === "CHANGE_REFUSED");
   const toList = <a href="#/changes">{t.changes}</a>;
   return (
@@ -57,6 +57,11 @@ function PendingChanges({ waiting, lost, damage, isUnconfirmed }: AccountsState)
       {isUnconfirmed && (
         <p class="notice">
           {t.unconfirmed.text} <a href="#/backup/accounts">{t.unconfirmed.link}</a>
+        </p>
+      )}
+      {hasUncopiedBills && (
+        <p class="notice">
+          {t.uncopied.text} <a href="#/backup">{t.uncopied.link}</a>
         </p>
       )}
       {damage.map((refusal) => (

@@ -33,7 +33,8 @@ export function followAccounts(): () => void {
   let refreshedMs = Number.NEGATIVE_INFINITY;
   const refreshIfDue = async () => {
     const known = latestAccounts.value;
-    const isWaiting = known === null || known.waiting > 0 || known.changing !== null;
+    const isWaiting =
+      known === null || known.waiting > 0 || known.hasUncopiedBills || known.changing !== null;
     if (!isWaiting && performance.now() - refreshedMs <= REFRESH_MS.idle) return;
     await refresh();
     refreshedMs = performance.now();

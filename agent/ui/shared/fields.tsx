@@ -116,6 +116,8 @@ export function FileField(props: {
   readonly id: string;
   readonly label: string;
   readonly isMultiple?: boolean;
+  /** Selects all files of a folder. */
+  readonly isFolder?: boolean;
   onChange(file: File | null, all: readonly File[]): void;
 }): VNode {
   const edit = useEdit((all: readonly File[]) => props.onChange(all[0] ?? null, all));
@@ -126,6 +128,7 @@ export function FileField(props: {
         type="file"
         id={props.id}
         multiple={props.isMultiple}
+        {...(props.isFolder && { webkitdirectory: true })}
         onClick={(event) => emptyWhileChoosing(event.currentTarget)}
         onChange={(event) => edit(Array.from(event.currentTarget.files ?? []))}
       />

@@ -87,12 +87,29 @@ function OpenBackup(props: {
   return (
     <Form onSubmit={open}>
       <FileField id="backup-file" label={t.file} onChange={setFile} />
+      <StickField onChange={setFile} />
       <Field {...bind("backup-code")} label={t.code} hint={t.codeHint} maxlength={256} />
       {percent !== null && <Progress text={t.uploading} percent={percent} />}
       {view.kind === "opening" && <Progress text={t.opening} percent={null} />}
       {view.kind === "failed" && percent === null && <FaultText>{codeText(view.code)}</FaultText>}
       {view.kind !== "opening" && <FormEnd submitText={t.open} />}
     </Form>
+  );
+}
+
+/** The code that knows a copy's format is loaded only here. */
+function StickField({ onChange }: { onChange(file: File | null): void }): VNode {
+  const [isWrong, setWrong] = useState(false);
+  const choose = async (files: readonly File[]) => {
+    const file = (await import("./stickFile.ts")).stickFile(files);
+    setWrong(file === null);
+    onChange(file);
+  };
+  return (
+    <>
+      <FileField id="stick-folder" label={t.stick} isFolder onChange={(_, all) => void choose(all)} />
+      {isWrong && <FaultText>{t.noStickCopy}</FaultText>}
+    </>
   );
 }
 

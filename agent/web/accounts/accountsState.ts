@@ -10,6 +10,7 @@ import { undeliveredBills } from "../../app/accounts/delivery/undelivered.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
 import { mailServerView } from "../../app/accounts/mail/mailServer.ts";
 import type { BatchSummary } from "../../app/accounts/sepa/batchFiles.ts";
+import { hasUncopiedBills } from "../../app/accounts/site/lastIssued.ts";
 import {
   lacksConfirmation,
   otherTreasurer,
@@ -135,10 +136,16 @@ function tariffsOf(accounting: Accounting, accounts: readonly AccountState[]): A
 async function deliveryState(
   accounting: Accounting,
   damage: readonly unknown[],
-): Promise<Pick<AccountsState, "undelivered" | "otherTreasurer" | "asksToDeleteAccounts" | "isUnconfirmed">> {
+): Promise<
+  Pick<
+    AccountsState,
+    "undelivered" | "otherTreasurer" | "asksToDeleteAccounts" | "isUnconfirmed" | "hasUncopiedBills"
+  >
+> {
   const other = damage.find((one): one is AgentError => isAgentError(one) && one.code === "TREASURER_OTHER");
   return {
     isUnconfirmed: accounting.kind === "street" && (await lacksConfirmation(accounting.street)),
+    hasUncopiedBills: accounting.kind === "site" && hasUncopiedBills(accounting.site),
     undelivered: undeliveredBills(accounting),
     asksToDeleteAccounts:
       accounting.kind === "street" && (await standingOf(accounting.street)).asksToDeleteAccounts === true,

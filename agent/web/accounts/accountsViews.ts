@@ -85,6 +85,8 @@ export type AccountsState = Omit<AccountsOverview, "accounts"> & {
   readonly asksToDeleteAccounts: boolean;
   /** True if the GridAdmin has not signed for this gateway as a street's treasurer. */
   readonly isUnconfirmed: boolean;
+  /** True if a site has bills in a block that wait for their second copy. */
+  readonly hasUncopiedBills: boolean;
   readonly maxUploadBytes: number;
   /** The progress of a change that is still being submitted. */
   readonly changing: Progress | null;

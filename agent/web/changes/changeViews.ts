@@ -2,6 +2,7 @@
 
 import type { ChangeView } from "../../api/changes.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
+import { ZERO_HASH } from "../../core/hash.ts";
 import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { knownPlainName } from "../../core/membership/aliases.ts";
 import { type DisplayNames, shownName } from "../../core/membership/displayName.ts";
@@ -133,7 +134,7 @@ function stepLine(step: AccountStep, { names }: NamedStreet): ChangeLine | null 
     case "tenancy":
       return names.has(step.point) ? named("tenancy", `${names.get(step.point)} → ${step.account}`) : null;
     case "bill":
-      return named("bill", `${step.number} (${step.account})`);
+      return step.hash === ZERO_HASH ? null : named("bill", `${step.number} (${step.account})`);
     case "cashier":
       return null;
     default:

@@ -6,7 +6,7 @@ import type { Context } from "hono";
 import type { Audit } from "../../app/access/audit.ts";
 import { accountsPaths } from "../../app/backup/fullContents.ts";
 import { handOutCopy } from "../../app/backup/handOutCopy.ts";
-import { type BackupLedger, prepareBackup } from "../../app/backup/makeBackup.ts";
+import { type BackupLedger, prepareBackup, type WrittenBackup } from "../../app/backup/makeBackup.ts";
 import { agentSource } from "../../app/ledger/source.ts";
 import { hasKnownRevisions } from "../../config/stored/accountsFiles.ts";
 import { readDisplayNames } from "../../config/stored/displayNameFiles.ts";
@@ -28,7 +28,7 @@ type Offer = {
   readonly ticket: string;
   readonly untilMs: number;
   readonly fileName: string;
-  write(): AsyncGenerator<Uint8Array, unknown>;
+  write(): AsyncGenerator<Uint8Array, WrittenBackup> | AsyncGenerator<Uint8Array, void>;
 };
 
 /** Holds the newest offer. */
@@ -112,6 +112,7 @@ export class Backups {
           const next = await rest.next();
           if (outgoing.destroyed) return;
           if (!next.done) return stream.enqueue(next.value);
+          if (next.value) await next.value.noteDelivered();
           stream.close();
         } catch (error) {
           logger.error("page.backup.failed", error);

@@ -33,6 +33,9 @@ export const restoreRequest = z.strictObject({
 });
 export type RestoreRequest = z.infer<typeof restoreRequest>;
 
+/** `lastBill` is the printed or stored number of a site's last issued bill. */
+export const aloneRequest = z.strictObject({ lastBill: z.string().min(1).max(32).optional() });
+
 const keyFileRequest = admitRequest.pick({ sealedKey: true, passphrase: true });
 export const nameRequest = keyFileRequest.extend({ spareKey: publicKey });
 /** `spare` has the spare key's words, or the passphrase of `spareFile`. `passphrase` is that of the new admin key. */

@@ -14,6 +14,7 @@ import type { PageParts } from "../pageParts.ts";
 import { emptyRequest } from "../requestSchemas.ts";
 import {
   accountsRequest,
+  aloneRequest,
   backupRequest,
   codeRequest,
   copyRequest,
@@ -54,9 +55,10 @@ export function recoveryRoutes(parts: PageParts): Hono {
     context.json(await (await import("./recoveryView.ts")).recoveryView(parts)),
   );
   app.post("/alone", only(parts, actsForHousehold));
-  serve(app, "/alone", emptyRequest, (_, context) =>
-    continueAlone(parts.modules.recovery.agent(), auditOf(context, parts)),
-  );
+  serve(app, "/alone", aloneRequest, async ({ lastBill }, context) => {
+    if (lastBill !== undefined) await (await import("./noteLastBill.ts")).noteLastBill(parts, lastBill);
+    await continueAlone(parts.modules.recovery.agent(), auditOf(context, parts));
+  });
   serveBackups(app, parts);
   serveKeys(app, parts);
   serveAccounts(app, parts);

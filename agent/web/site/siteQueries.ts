@@ -9,10 +9,10 @@ import { crossCheck } from "../../app/accounts/bills/invoice.ts";
 import { overviewOf } from "../../app/accounts/bills/overview.ts";
 import { currentBills, styleOf } from "../../app/accounts/bills/planBills.ts";
 import { Bookkeeper, siteTariff } from "../../app/accounts/site/bookkeeper.ts";
+import { issuedEntries } from "../../app/accounts/site/lastIssued.ts";
 import {
   ALL_TIME,
   accountsOf,
-  eventsOf,
   type SiteAccounts,
   settledPart,
   staysIn,
@@ -132,9 +132,9 @@ export async function accountPageView(
   const stays = staysIn(siteAccounts, ALL_TIME).filter((stay) => stay.account === account);
   const from = intervalIndex(stays.length === 0 ? 0 : Math.min(...stays.map((stay) => stay.from)));
   const { usage, frame } = await framed(open, { ...ALL_TIME, from }, [account], period);
-  const standing = currentBills(siteAccounts, account);
+  const standing = currentBills({ events: issuedEntries(open) }, account);
   const { intervalMs } = siteAccounts.genesis;
-  const bills = eventsOf(siteAccounts, "bill")
+  const bills = issuedEntries(open)
     .filter((bill) => bill.account === account)
     .map((bill) => ({
       number: bill.number,

@@ -12,7 +12,7 @@ import { documentOf } from "../../app/accounts/bills/documentOf.ts";
 import { loadBillDocument } from "../../app/accounts/bills/siteDocuments.ts";
 import { billFileName } from "../../app/accounts/document/billExports.ts";
 import { billHtml } from "../../app/accounts/document/billHtml.ts";
-import { eventsOf } from "../../app/accounts/site/siteAccounts.ts";
+import { issuedEntries } from "../../app/accounts/site/lastIssued.ts";
 import { readTenants } from "../../config/stored/tenantsFile.ts";
 import { toHex } from "../../core/bytes.ts";
 import { isAgentError } from "../../core/errors.ts";
@@ -151,11 +151,13 @@ function serveSignIn(app: Hono, parts: PageParts): void {
 }
 
 async function issuedPage(
-  { siteAccounts: queries, keeper }: OpenAccounts,
+  { siteAccounts, keeper }: OpenAccounts,
   account: SiteAccount,
   { number }: { readonly number: number },
 ) {
-  const entry = eventsOf(queries, "bill").find((one) => one.number === number && one.account === account);
+  const entry = issuedEntries({ siteAccounts, keeper }).find(
+    (one) => one.number === number && one.account === account,
+  );
   if (entry === undefined) return null;
   const bill = await loadBill(keeper.place.dataDirectory, entry);
   if (bill === null) throw billLostError(entry);
@@ -167,7 +169,7 @@ async function issuedPdf(
   account: SiteAccount,
   { number }: { readonly number: number },
 ): Promise<Response | null> {
-  const entry = eventsOf(siteAccounts, "bill").find(
+  const entry = issuedEntries({ siteAccounts, keeper }).find(
     (one) => one.number === number && one.account === account,
   );
   if (entry === undefined) return null;

@@ -2,15 +2,17 @@
  * Tests `edso clock rewind` on real files. It shortens a ledger that is ahead of time, and the gateway continues from
  * there.
  */
+
 import { mkdir, readdir, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { commitRewind, completeRewind } from "../../../agent/adapters/store/rewindFiles.ts";
 import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts";
+import { lastUsedNumber } from "../../../agent/config/stored/billNumberFiles.ts";
 import { changeFile } from "../../../agent/config/stored/changeFile.ts";
 import { readPendingTransactions } from "../../../agent/config/stored/pendingTransactions.ts";
-import { ZERO_HASH } from "../../../agent/core/hash.ts";
+import { hashOf } from "../../../agent/core/hash.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import { height, microCoins, unixMs } from "../../../agent/core/units.ts";
@@ -59,7 +61,7 @@ test("the tenant pays for the energy and the days that really passed, and a paym
         number: 1,
         account: accountNumbered(1),
         ...period,
-        hash: ZERO_HASH,
+        hash: hashOf(Uint8Array.of(1)),
         corrects: null,
       }),
     );
@@ -78,6 +80,7 @@ test("the tenant pays for the energy and the days that really passed, and a paym
       "the bill is not repeated",
     );
     const copy = await rewind.apply();
+    assert.is(lastUsedNumber(directory), 1, "the bill's number stays used");
     const [repeated, bill] = await changeFile(directory).load();
     assert.equal([repeated?.outcome, bill?.outcome?.code], [null, "CHANGE_REWOUND"]);
     await readDisks(site.gateways.gateway.disks, directory);

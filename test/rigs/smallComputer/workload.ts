@@ -49,6 +49,8 @@ export async function runWorkload(
     repeat(() => work.reviewPayments().then(() => counts.bankFiles++));
     repeat(async () => {
       while (blocks.length === 0 && !ending.signal.aborted) await work.reviewBills();
+      // A site without a second copy issues its bills with a backup.
+      while ((await work.state()).hasUncopiedBills) await attempt(() => backUp(`${backupFile}.bills`));
       zip = await work.downloadBills();
       counts.zipFiles += 1;
     });

@@ -1,8 +1,10 @@
 /** The Raspberry Pi files and their page in the manual agree with the table of boards. */
+
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { STICK_DIRECTORY } from "../../../agent/config/settings/secondCopy.ts";
 import { BOARDS, type Board } from "../../../firmware-config/boards.ts";
 import { lintBoot } from "../../../firmware-config/lint/lint.ts";
 
@@ -58,6 +60,15 @@ boards("the rules are well formed, and give every kind of port to the group", ()
   assert.equal(malformed(rules), []);
   const [access = ""] = rules.filter((rule) => rule.includes('GROUP="edso"'));
   for (const { tty } of BOARDS) assert.ok(access.includes(`${tty}[0-9]`), tty);
+});
+
+boards("the rules for USB sticks are well formed, and mount them where the agent may write", () => {
+  const rules = linesOf(`${SYSTEM}/udev/rules.d/70-edso-stick.rules`);
+  assert.equal(malformed(rules), []);
+  assert.match(rules.join("\n"), ` $devnode ${STICK_DIRECTORY}/$kernel"`);
+  assert.ok(
+    linesOf(`${SYSTEM}/../../../../systemd/edso.service`).includes(`ReadWritePaths=-${STICK_DIRECTORY}`),
+  );
 });
 
 boards("a malformed rule and a jump to nowhere are found", () => {

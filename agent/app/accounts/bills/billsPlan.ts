@@ -57,7 +57,7 @@ export function ledgerFigures({ bills, period }: Pick<Run<unknown>, "bills" | "p
     });
 }
 
-/** Summarises planned bills. A signed bill with a number above `lastIssued` is waiting for its block. */
+/** Summarises planned bills. A signed bill with a number above `lastIssued` is waiting for its block or its copy. */
 export function summariseBills(
   run: Pick<Run<unknown>, "bills" | "period" | "doubts">,
   lastIssued = Number.POSITIVE_INFINITY,

@@ -76,7 +76,7 @@ export function issuedSeries(
   const unbilled: IssuedSeries["unbilled"] = (all) => unbilledOf(all, { current, load });
   return {
     entries,
-    numbered: (number = 0) => entries[number - (entries[0]?.number ?? 1)],
+    numbered: (number = 0) => entryNumbered(entries, number),
     boundaries: boundariesOf(entries),
     current,
     startMs,
@@ -87,6 +87,13 @@ export function issuedSeries(
     recent,
     unbilled,
   };
+}
+
+function entryNumbered(entries: readonly BillEntry[], number: number): BillEntry | undefined {
+  // Only a site that has lost bills has gaps in its numbers.
+  const first = entries[0]?.number ?? 1;
+  const hasGaps = entries.at(-1)?.number !== first + entries.length - 1;
+  return hasGaps ? entries.find((entry) => entry.number === number) : entries[number - first];
 }
 
 function recentEntries(own: readonly BillEntry[], intervalMs: number): BillEntry[] {

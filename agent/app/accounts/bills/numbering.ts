@@ -12,25 +12,36 @@ import { nullIfLost } from "./billFiles.ts";
 import type { IssuedSeries } from "./issuedSeries.ts";
 import type { Calendar } from "./runParts.ts";
 
+type NumberSource = Pick<Calendar, "issued" | "settings" | "time"> & {
+  readonly lastNumber: number;
+  readonly lastKnownNumber?: number;
+};
+
 /** Returns the numbering of all issued bills. */
 export async function issuedNumbering(issued: IssuedSeries): Promise<Numbering> {
   const { firstBill, series } = (await newestKeptBill(issued))?.style ?? {};
   return { firstBill, series };
 }
 
-/** Returns a function that gives a run's bill its series. The first run of a year starts one if the settings ask for it. */
-export async function numberingOfRun(
-  { issued, settings, time, lastNumber }: Calendar & { readonly lastNumber: number },
+/** Returns a function that gives a run's bill its series. */
+export async function numberingOfRun(source: NumberSource, nowMs: number): Promise<(bill: Bill) => Bill> {
+  const { series = [] } = await nextNumbering(source, nowMs);
+  return (bill) => (series.length === 0 ? bill : { ...bill, style: { ...bill.style, series: [...series] } });
+}
+
+/** Returns the numbering of the next run. The first run of a year starts a series if the settings ask for it. */
+export async function nextNumbering(
+  { issued, settings, time, lastNumber, lastKnownNumber = lastNumber }: NumberSource,
   nowMs: number,
-): Promise<(bill: Bill) => Bill> {
+): Promise<Numbering> {
   const newest = await newestKeptBill(issued);
   const numbering: Numbering = newest?.style ?? { firstBill: settings.firstBill };
   const first = settings.yearlyNumbers?.replace("YYYY", dateAt(time, nowMs).slice(0, "YYYY".length));
+  if (first === undefined) return numbering;
 
   // Lost bills may have started this series, so it leaves their numbers out.
-  const from = newest?.number ? newest.number + 1 : (issued.entries[0]?.number ?? lastNumber + 1);
-  const series = first === undefined ? (numbering.series ?? []) : withSeries(numbering, { from, first });
-  return (bill) => (series.length === 0 ? bill : { ...bill, style: { ...bill.style, series: [...series] } });
+  const from = newest?.number ? newest.number + 1 : (issued.entries[0]?.number ?? lastKnownNumber + 1);
+  return { ...numbering, series: withSeries(numbering, { from, first }) };
 }
 
 async function newestKeptBill({ entries, load }: IssuedSeries): Promise<Bill | null> {

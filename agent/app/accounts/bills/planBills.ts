@@ -8,6 +8,7 @@ import type { Bill } from "../../../api/printed/bills.ts";
 import { mapPausably, type Pausable, pause, withPauses } from "../../../base/pausable.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
+import { lastUsedNumber } from "../../../config/stored/billNumberFiles.ts";
 import { type BillTexts, readBillTexts } from "../../../config/stored/billTextsFile.ts";
 import { readDecisions } from "../../../config/stored/decisionsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
@@ -30,6 +31,7 @@ import {
   staysIn,
   withSteps,
 } from "../site/siteAccounts.ts";
+import { lastSignedNumber, unusedNumberSteps } from "../site/unusedNumbers.ts";
 import { beginsClockChangeDay, type PeriodUsage, sumOfKinds, usageOf } from "../site/usage.ts";
 import { accountMovements, bookingKeys } from "./accountPayments.ts";
 import { isUnchanged } from "./billChanges.ts";
@@ -71,9 +73,11 @@ export async function planBills(
 ): Promise<BillPlan> {
   const { keeper, siteAccounts, settings } = site;
   const texts = await readBillTexts(keeper.place.dataDirectory);
+  const lastSigned = Math.max(lastSignedNumber(siteAccounts), issued.entries.at(-1)?.number ?? 0);
   const source: BillSource<SiteDrafts> = {
     ...(await siteInputs(site, issued)),
-    lastNumber: Math.max(siteAccounts.state.accounts?.bills ?? 0, issued.entries.at(-1)?.number ?? 0),
+    lastNumber: Math.max(lastSigned, lastUsedNumber(keeper.place.dataDirectory)),
+    lastKnownNumber: lastSigned,
     staysOf: (account: string) => staysIn(siteAccounts, ALL_TIME).filter((stay) => stay.account === account),
     draft: (parts: readonly Part[], _: Period, compared: readonly Part[]) =>
       drafts(site, parts, compared, { ...request, texts }),
@@ -84,7 +88,8 @@ export async function planBills(
 
   // What the newest bills charge beyond the ledger is posted with them, so that the balances agree.
   const added = run.bills.filter(({ standing }) => standing === "new");
-  const entries = added.map(stepOf);
+  const entries =
+    added.length === 0 ? [] : [...unusedNumberSteps(lastSigned, source.lastNumber), ...added.map(stepOf)];
   const newest = new Map(added.map((one) => [one.part.account, one]));
   const postings = [...newest]
     .filter(
@@ -190,7 +195,10 @@ export function styleOf({ language, currency, digits, timeZone }: BillSettings):
 }
 
 /** Returns an account's bills that no correction has replaced, in chronological order. */
-export function currentBills(siteAccounts: SiteAccounts, account: SiteAccount): readonly BillEntry[] {
+export function currentBills(
+  siteAccounts: Pick<SiteAccounts, "events">,
+  account: SiteAccount,
+): readonly BillEntry[] {
   const own = eventsOf(siteAccounts, "bill").filter((bill) => bill.account === account);
   return own
     .filter(({ number }) => own.every(({ corrects }) => corrects !== number))

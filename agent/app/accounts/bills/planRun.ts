@@ -67,6 +67,8 @@ export type Drafts = ChainDrafts & {
 export type BillSource<Drafted extends Drafts> = ChainSource & {
   readonly tenants: Tenants;
   readonly lastNumber: number;
+  /** The last number before those that a site leaves unused. */
+  readonly lastKnownNumber?: number;
   /** True if recipients are asked to pay all that is open to the IBAN on their newest bill. */
   readonly paysToNewestBill?: boolean;
   /** The periods before the requested one that the run also bills. */

@@ -172,7 +172,10 @@ function completed(
 /** Returns why the open amount may not be the true one. */
 function uncertaintyOf({ isComplete, isBeingCorrected, bill }: SepaClaim): Obstacle | null {
   if (isBeingCorrected)
-    return { reason: "waiting", why: msg`a correction of its bills is waiting for a block` };
+    return {
+      reason: "waiting",
+      why: msg`a correction of its bills is waiting for a block or its second copy`,
+    };
   const why = msg`the payments since bill ${printedNumber(bill.style, bill.number)} are no longer known, so issue the next bill first`;
   return isComplete ? null : { reason: "unsupported", why };
 }

@@ -42,6 +42,7 @@ import { separatorOf } from "../document/billExports.ts";
 import type { ImportPlan } from "../payments/importPlan.ts";
 import { paymentSteps, reversalTexts, siteImportTerms } from "../payments/sitePayments.ts";
 import { siteTariff } from "./bookkeeper.ts";
+import { issuedEntries, lastIssued } from "./lastIssued.ts";
 import { type OpenAccounts, planSteps } from "./openAccounts.ts";
 import { ALL_TIME, accountsOf, eventsOf, pointName, type SiteAccounts, settledPart } from "./siteAccounts.ts";
 import { knownAccount, settledWhole } from "./typedValues.ts";
@@ -49,18 +50,17 @@ import { knownAccount, settledWhole } from "./typedValues.ts";
 export function siteAccounting(site: OpenAccounts): Accounting {
   const { keeper, siteAccounts, settings, tenants } = site;
   const { dataDirectory } = keeper.place;
-  const { genesis } = siteAccounts;
+  const { intervalMs } = siteAccounts.genesis;
   const document = (bill: Bill) => siteDocumentOf(dataDirectory, siteAccounts, bill);
   const recipients = accountsOf(siteAccounts).filter(isTenant);
   const entries = eventsOf(siteAccounts, "bill");
-  const signed = issuedSeries(dataDirectory, entries, genesis.intervalMs);
-  // A bill that is still waiting for its block has not been handed out.
-  const handedOut = entries.filter(({ number }) => number <= lastIssued(site));
-  const issued = issuedSeries(dataDirectory, handedOut, genesis.intervalMs);
+  const signed = issuedSeries(dataDirectory, entries, intervalMs);
+  const last = lastIssued(site);
+  const issued = issuedSeries(dataDirectory, issuedEntries(site), intervalMs);
   return {
     kind: "site",
     site,
-    waitingBills: entries.filter(({ number }) => number > lastIssued(site)),
+    waitingBills: entries.filter(({ number }) => number > last),
     dataDirectory,
     settings,
     tenants,
@@ -68,7 +68,7 @@ export function siteAccounting(site: OpenAccounts): Accounting {
     recipients,
     issued,
     round: centsOf,
-    intervalMs: genesis.intervalMs,
+    intervalMs,
     nowMs: site.nowMs,
     overview: async () => overview(site),
     tariff: () => siteTariff(keeper.ledger, keeper.place.context),
@@ -83,11 +83,11 @@ export function siteAccounting(site: OpenAccounts): Accounting {
     issuedBills: async (period) => {
       const wanted = signed.within(await alignedPeriod(await siteCalendar(site, issued), period));
       // A file without the bills that are still waiting would look complete.
-      if (wanted.some(({ number }) => number > lastIssued(site))) return [];
+      if (wanted.some(({ number }) => number > last)) return [];
       return Promise.all(wanted.map((entry) => issued.read(entry).then(document)));
     },
     bill: async (number, options) => {
-      const entry = (options?.mayBeWaiting ? entries : handedOut).find((one) => one.number === number);
+      const entry = (options?.mayBeWaiting ? signed : issued).numbered(number);
       return entry ? loadBillDocument(dataDirectory, siteAccounts, entry) : null;
     },
     importTerms: () => siteImportTerms(site, signed),
@@ -237,9 +237,4 @@ function unreadIn(siteAccounts: SiteAccounts, period: Period): readonly string[]
   return [...siteAccounts.points.keys()]
     .filter((point) => siteAccounts.state.members.get(point)?.coverage.gaps.some(isOpen))
     .map((point) => pointName(siteAccounts, point));
-}
-
-/** Returns the highest number under which a block has a bill's hash. */
-function lastIssued({ siteAccounts }: OpenAccounts): number {
-  return siteAccounts.state.accounts?.bills ?? 0;
 }

@@ -1,5 +1,6 @@
 /** The accounts of a site at one ledger height, and functions that query them. */
 
+import { ZERO_HASH } from "../../../core/hash.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { LedgerContext } from "../../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../../core/ledger/state/state.ts";
@@ -97,12 +98,15 @@ export function withSteps(siteAccounts: SiteAccounts, steps: readonly AccountSte
   return { ...siteAccounts, events: [...siteAccounts.events, ...events], tenancies };
 }
 
-/** Returns the events of one kind, in ledger order. */
+/** Returns the events of one kind, in ledger order. A number that was left unused is no bill. */
 export function eventsOf<Kind extends SiteEvent["kind"]>(
   { events }: Pick<SiteAccounts, "events">,
   kind: Kind,
 ) {
-  return events.filter((event): event is Extract<SiteEvent, { kind: Kind }> => event.kind === kind);
+  return events.filter(
+    (event): event is Extract<SiteEvent, { kind: Kind }> =>
+      event.kind === kind && (event.kind !== "bill" || event.hash !== ZERO_HASH),
+  );
 }
 
 /** Returns true if a metering point has its own supplier in interval `at`. No account pays for it then. */

@@ -95,7 +95,7 @@ function PeriodBills({ accounts }: AccountsProps): VNode {
   );
 }
 
-/** Opens the preview of the chosen month, and updates a preview once the block of its bills has arrived. */
+/** Opens the preview of the chosen month, and updates a preview once its bills are issued. */
 function useCurrentPreview(accounts: AccountsState, month: Days | undefined): void {
   const actions = useContext(Actions);
   const review = () => month && actions.review({ kind: "bills", days: month, corrects: false });
@@ -104,7 +104,8 @@ function useCurrentPreview(accounts: AccountsState, month: Days | undefined): vo
     const open = actions.reviewOf("bills");
     if (actions.refusal.value !== null || progress.value !== null) return;
     if (open === null) return review();
-    if (accounts.waiting > 0 || !open.preview.bills.some(({ standing }) => standing === "waiting")) return;
+    if (accounts.waiting > 0 || accounts.hasUncopiedBills) return;
+    if (!open.preview.bills.some(({ standing }) => standing === "waiting")) return;
     void replan(actions, open, open.change);
   }, [accounts]);
 }

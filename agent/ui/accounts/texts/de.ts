@@ -39,6 +39,10 @@ export const de: Texts = {
   until: (place, day) => `${place} bis ${day}`,
   line: (number) => `Zeile ${number}`,
   downloaded: (name) => `Der Download von ${name} hat begonnen.`,
+  uncopied: {
+    text: "Die neuen Rechnungen sind ausgestellt, sobald es eine zweite Kopie davon gibt. Ein zweites Gateway oder ein USB-Stick erhält sie in wenigen Minuten. Ohne beides brauchen Sie eine Sicherung.",
+    link: "Sicherung herunterladen",
+  },
   waiting:
     "Ihre letzten Änderungen sind signiert. Sie werden endgültig, sobald das nächste Intervall abgerechnet ist. Erst dann zählen neue Rechnungen zu den offenen Beträgen.",
   lost: "Signierte Änderungen blieben ohne Wirkung.",

@@ -39,6 +39,10 @@ export const en = {
   until: (place: string, day: string) => `${place} until ${day}`,
   line: (number: number) => `Line ${number}`,
   downloaded: (name: string) => `The download of ${name} has started.`,
+  uncopied: {
+    text: "The new bills are issued as soon as they have a second copy. A witness or a USB stick receives it within minutes. Without either, you need a backup.",
+    link: "Download a backup",
+  },
   waiting:
     "Your latest changes are signed. They become final when the next interval is settled. New bills count in the open amounts only then.",
   lost: "These signed changes had no effect.",

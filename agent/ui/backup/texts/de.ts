@@ -51,10 +51,16 @@ export const de: typeof en = {
   },
   aloneOnSite: {
     title: "Das Gateway wartet auf Ihre Bestätigung",
-    text: "Es rechnet noch nicht ab, weil ein zweites Gateway neuere Abrechnungen haben kann als die Sicherung. Wenn das Gebäude ein zweites Gateway oder einen Nachfolger hat, fahren Sie nicht fort und fragen Sie Ihren Installateur.",
-    isAlone: "Dies ist das einzige Gateway des Gebäudes",
+    text: "Es rechnet noch nicht ab, weil ein anderes Gateway neuere Abrechnungen haben kann. Wenn das Gebäude einen Nachfolger hat oder erst nach dieser Sicherung ein zweites Gateway bekommen hat, fahren Sie nicht fort und fragen Sie Ihren Installateur.",
+    isAlone: "Dies ist das einzige Gateway, das die Zähler des Gebäudes ausliest",
     warning:
-      "Wenn es ein weiteres gibt, werden die Abrechnungen des Gebäudes dauerhaft geteilt. Zahlungen, Umzüge und Rechnungen seit der Sicherung müssen Sie erneut eingeben. Enthält sie keine Abrechnungen, beginnt das Gebäude bei null. Eine neuere Sicherung passt danach nicht mehr. Prüfen Sie deshalb, ob Sie die neueste wiederhergestellt haben.",
+      "Wenn es ein weiteres gibt, werden die Abrechnungen des Gebäudes dauerhaft geteilt. Zahlungen und Umzüge, die in der Sicherung fehlen, müssen Sie erneut eingeben. Enthält sie keine Abrechnungen, beginnt das Gebäude bei null. Eine neuere Sicherung passt danach nicht mehr. Prüfen Sie deshalb, ob Sie die neueste wiederhergestellt haben.",
+    lastBill: "Nummer der letzten Rechnung, die Sie ausgestellt haben",
+    lastBillHint:
+      "Die nächste Rechnung erhält eine höhere Nummer, auch wenn diese in der Sicherung fehlt. Geben Sie 0 ein, wenn Sie noch keine ausgestellt haben.",
+    missingBill: "Geben Sie die Nummer Ihrer letzten Rechnung ein, oder 0.",
+    wrongBill:
+      "Das ist keine Rechnungsnummer des Gebäudes. Geben Sie sie so ein, wie sie auf der Rechnung steht.",
     submit: "Allein fortsetzen",
   },
   start: {
@@ -71,6 +77,9 @@ export const de: typeof en = {
     title: "Sicherung wiederherstellen",
     lead: "Ein Nachbar kann Ihre Sicherung auf seinem Gateway herunterladen, unter „Einstellungen“ und „Sicherung“.",
     file: "Sicherungsdatei",
+    stick: "Oder der Ordner auf dem USB-Stick eines Gebäudes",
+    noStickCopy:
+      "Wählen Sie auf dem Stick den Ordner, dessen Name mit „edso“ beginnt und den Namen des Gebäudes enthält.",
     code: "Sicherungscode oder Passphrase",
     codeHint:
       "Der Sicherungscode hat 20 Zeichen und steht auf dem Blatt, das Sie mit dem Übergabeblatt erhalten haben.",

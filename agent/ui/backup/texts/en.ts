@@ -48,10 +48,15 @@ export const en = {
   },
   aloneOnSite: {
     title: "The gateway is waiting for your confirmation",
-    text: "It settles nothing yet, because a second gateway may hold later settlements than the backup. If the building has a witness or a successor, do not continue, and ask your installer.",
-    isAlone: "This is the building’s only gateway",
+    text: "It settles nothing yet, because another gateway may hold later settlements. If the building has a successor, or got a witness after this backup was made, do not continue, and ask your installer.",
+    isAlone: "This is the only gateway that reads the building’s meters",
     warning:
-      "If there is another one, continuing splits the building’s ledger for good. You have to enter the payments, moves and bills since the backup again, and a backup without the ledger starts from zero. A newer backup no longer fits afterwards, so make sure that you have restored the newest.",
+      "If there is another one, continuing splits the building’s ledger for good. You have to enter the payments and moves that the backup lacks again, and a backup without the ledger starts from zero. A newer backup no longer fits afterwards, so make sure that you have restored the newest.",
+    lastBill: "Number of the last bill that you issued",
+    lastBillHint:
+      "The next bill gets a higher number, even if the backup lacks this one. Enter 0 if you have issued none.",
+    missingBill: "Enter the number of your last bill, or 0.",
+    wrongBill: "This is not one of the building’s bill numbers. Enter it as it is printed on the bill.",
     submit: "Continue alone",
   },
   start: {
@@ -68,6 +73,8 @@ export const en = {
     title: "Restore a backup",
     lead: "A neighbour can download your backup on its own gateway, under Settings and Backup.",
     file: "Backup file",
+    stick: "Or the folder on a building’s USB stick",
+    noStickCopy: "Select the folder on the stick whose name begins with “edso” and has the building’s name.",
     code: "Backup code or passphrase",
     codeHint: "The backup code has 20 characters, and is on the sheet that came with the handover sheet.",
     missing: "Select the backup file and enter its code.",

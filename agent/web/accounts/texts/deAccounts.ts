@@ -120,7 +120,7 @@ export const deAccounts = {
   "the debits of {0} give less than {1} days' notice, which the debtors must have agreed to": "die Lastschriften zum {0:day} sind weniger als {1} Tage vorher angekündigt; die Zahler müssen dem zugestimmt haben",
   "your bank may refuse the debits of {0} if you upload them before {1}": "Ihre Bank lehnt die Lastschriften zum {0:day} möglicherweise ab, wenn Sie sie vor dem {1:day} hochladen",
   "the payments since bill {0} are no longer known, so issue the next bill first": "die Zahlungen seit Rechnung {0} sind nicht mehr bekannt, stellen Sie daher zuerst die nächste Rechnung aus",
-  "a correction of its bills is waiting for a block": "eine Korrektur der Rechnungen wartet auf einen Block",
+  "a correction of its bills is waiting for a block or its second copy": "eine Korrektur der Rechnungen wartet auf einen Block oder ihre zweite Kopie",
   "SEPA file {0} has this amount, and the payment is not imported yet": "SEPA-Datei {0} enthält diesen Betrag, und die Zahlung ist noch nicht importiert",
   "the amount is reduced by SEPA file {0}, whose payment is not imported yet": "der Betrag ist um den aus SEPA-Datei {0} verringert, dessen Zahlung noch nicht importiert ist",
   "{0}, which only a retry or the next bill includes": "{0}; erst ein erneuter Versuch oder die nächste Rechnung enthält diesen Betrag",

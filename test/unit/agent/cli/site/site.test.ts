@@ -1,9 +1,11 @@
 /** `edso site init | import | check` on made-up meters: unit n has the serial number 2104000n. */
 
+import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { nodeVerifier } from "../../../../../agent/adapters/signer/nodeVerifier.ts";
+import { storedBackupCode } from "../../../../../agent/app/backup/backupCodeFile.ts";
 import type { PacedReadOut } from "../../../../../agent/app/dependencies.ts";
 import { readMeteringPointList } from "../../../../../agent/app/site/meteringPointList.ts";
 import { loadConfig } from "../../../../../agent/config/settings/load.ts";
@@ -283,6 +285,23 @@ test("refuses a list with M-Bus and Modbus meters on one bus, and M-Bus meters o
     };
     assert.match(await faults("tcp://converter:5000"), "need separate buses");
     assert.match(await faults("/dev/ttyUSB0"), "parity to even");
+  }));
+
+test("a new site is asked for its second copy without a default, and a script leaves the choice open", () =>
+  withTemporaryDirectory(async (directory) => {
+    const init = async (name: string, overrides: CliOverrides, ...flags: readonly string[]) => {
+      const data = `${directory}/${name}`;
+      const words =
+        "site init --name elm --line a=/dev/ttyUSB0 --currency EUR --time-zone UTC --island --trade 0.2";
+      const { out, error } = await edso([...words.split(" "), "--data", data, ...flags], overrides);
+      const isCreated = existsSync(data);
+      if (isCreated) assert.match(out, `backup code ${storedBackupCode(data)}`);
+      return isCreated ? loadConfig(`${data}/edso.yaml`, {}).secondCopy : /invalid answer/.exec(error)?.[0];
+    };
+    assert.is(await init("enter", { isTerminal: true, answers: [""] }), "invalid answer");
+    assert.is(await init("typed", { isTerminal: true, answers: ["Stick", "y"] }), "stick");
+    assert.is(await init("option", {}, "--second-copy", "witness"), "witness");
+    assert.is(await init("script", {}), undefined);
   }));
 
 test.run();

@@ -1,0 +1,15 @@
+/** Passes the number of a restored site's last bill to its accounts. */
+
+import { noteLastIssuedBill } from "../../app/accounts/site/unusedNumbers.ts";
+import { AccountingTurns } from "../accounts/accountingTurns.ts";
+import type { PageParts } from "../pageParts.ts";
+import { SiteQueries } from "../site/siteQueries.ts";
+
+/** @throws EntryError `ENTRY_INVALID` */
+export function noteLastBill({ modules }: PageParts, typed: string): Promise<void> {
+  const turns = new AccountingTurns(modules, new SiteQueries(modules.site, modules.dataDirectory));
+  return turns.take(
+    () => {},
+    (accounting) => noteLastIssuedBill(accounting, typed),
+  );
+}
