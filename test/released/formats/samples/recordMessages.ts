@@ -53,6 +53,16 @@ export const RECORDS_QUESTIONS: ByKind<RecordsQuestion> = {
     request: { member: BEN, replyKey: bytesFrom(0x75, 32), bill: hashFrom(0x76), stored: [hashFrom(0x77)] },
     signature: signatureFrom(0x78),
   },
+  backup: {
+    kind: "backup",
+    request: {
+      kind: "offer",
+      owner: CARA,
+      index: bytesFrom(0x7b, 9),
+      replaces: 4_097,
+      signature: signatureFrom(0x7c),
+    },
+  },
   pass: { kind: "pass", to: ANNA, question: bytesFrom(0x6d, 6) },
 };
 
@@ -71,6 +81,27 @@ export const RECORDS_ANSWERS: ByKind<RecordsAnswer> = {
   receipt: { kind: "receipt", signature: signatureFrom(0x71) },
   inquiries: { kind: "inquiries", ledgerSeconds: 1_791_301_621, inquiries: LISTED_INQUIRIES },
   bills: { kind: "bills", wrapped: bytesFrom(0x79, 8), signature: signatureFrom(0x7a) },
+  backup: {
+    kind: "backup",
+    response: {
+      kind: "checked",
+      held: {
+        head: {
+          chainId: hashFrom(0x7d),
+          ownerKey: bytesFrom(0x7e, 33),
+          order: 8_193,
+          madeAtMs: 1_791_301_622_000,
+          height: 1_623,
+          code: "B7QK",
+          endedCodes: ["A3XM"],
+          bytes: 16_384,
+          bodyHash: hashFrom(0x7f),
+        },
+        signature: signatureFrom(0x80),
+      },
+      proof: signatureFrom(0x81),
+    },
+  },
   done: { kind: "done" },
 };
 
