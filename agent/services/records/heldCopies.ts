@@ -24,7 +24,7 @@ import { hasRoom, keepBlocks, missingBlocks, storedBlock } from "./copyFolder.ts
 import { type CopyModules, chainIdIn, isHeadOf, provingBytes } from "./copyRequests.ts";
 
 const GIB = 1_073_741_824;
-/** What a home's gateway holds for one owner, and for all of them. A home's archives grow by 40 to 60 MB a year. */
+/** What a home's gateway holds for one owner, and for all of them. A home's archives grow by 40 to 70 MB a year. */
 const HOME_LIMITS = { ownerBytes: GIB, totalBytes: 4 * GIB };
 /** A witness has no meters. It exists to hold a site's copy, which has the whole ledger. */
 const WITNESS_LIMITS = { ownerBytes: 8 * GIB, totalBytes: 16 * GIB };
