@@ -76,7 +76,7 @@ function serveBackups(app: Hono, parts: PageParts): void {
   app.get("/backup/:ticket", async (context) => (await backups()).download(context));
 
   // A setup code is on a sheet that others may have seen, so it gets no neighbour's backup.
-  app.use("/copies", only(parts, isOwner));
+  app.on(["GET", "POST"], "/copies", only(parts, isOwner));
   app.get("/copies", async (context) => context.json(await (await backups()).copiedHomes()));
   serveWithPassword(app, parts, "/copies", copyRequest, async ({ name }, context) =>
     (await backups()).offerCopy(name, auditOf(context, parts)),

@@ -63,7 +63,7 @@ export async function runTestProcess(
   try {
     const { entry, files } = await bundled(job.files, bundle, workDir);
     const order: ChildOrder = { files, openHandleMs: limits.leftoverMs };
-    const child = start(job, [process.execPath, entry, JSON.stringify(order)]);
+    const child = start(job, [process.execPath, entry, JSON.stringify(order)], workDir);
     const outputs = outputsOf(child, files.length);
     const end = await supervise(child, limits, options.signal);
     const begun = files
@@ -99,11 +99,12 @@ async function bundled(sources: readonly string[], bundle: TestBundle, workDir: 
   return { entry: programs[0]?.[0] ?? "", files };
 }
 
-function start({ isIsolated, needs }: Job, command: readonly string[]): ChildProcess {
+function start({ isIsolated, needs }: Job, command: readonly string[], workDir: string): ChildProcess {
   const [program = "", ...args] = isIsolated ? [...IN_OWN_NETWORK, ...command] : command;
   // Reading the machine's extra certificates adds about 60 ms to the start of every Node process.
   const { NODE_EXTRA_CA_CERTS: _, ...withoutCertificates } = process.env;
-  const env = needs === "registry" ? process.env : withoutCertificates;
+  // Commands must not leave their records in the home of whoever runs the tests.
+  const env = { ...(needs === "registry" ? process.env : withoutCertificates), XDG_STATE_HOME: workDir };
   return spawn(program, args, { cwd: REPO, env, detached: true, stdio: ["ignore", "pipe", "pipe"] });
 }
 
