@@ -202,6 +202,7 @@ function rejoinFaults(
   // The voters of an outdated ledger say nothing about the street's quorum.
   if (agreement.search.lacksKnownBlocks)
     return [fault("NEIGHBOURS_AWAITED", "error", { afterMs: FIRST_CONTACT_MS })];
+  if (agreement.search.hasOnlyWitnesses) return [fault("NEIGHBOURS_WITNESS_AWAITED", "error")];
   const hasSeat = ledger.next.roster.byId.get(enrolled.id)?.isVoter === true;
   if (!hasSeat || voters.total > 2 || voters.connected < voters.total) return [];
   const untilVoteMs = voters.total === 2 ? context.genesis.intervalMs : 0;
