@@ -53,5 +53,10 @@ async function copyToOwnStick({
     maxBytes: MAX_MANIFEST_BYTES,
   };
   const { copyToStick } = await import("../app/backup/copyToStick.ts");
-  return copyToStick({ ...others, copier: await copier(), openStick: () => openStickFolder(place) });
+  return copyToStick({
+    ...others,
+    dataDirectory: config.dataDirectory,
+    copier: await copier(),
+    openStick: () => openStickFolder(place),
+  });
 }

@@ -11,6 +11,7 @@ import { storedWaiting } from "../app/admin/readQueue.ts";
 import { rewound } from "../app/admin/stoppedQueue.ts";
 import { noteUsedNumber } from "../config/stored/billNumberFiles.ts";
 import { CHANGES_FILE_NAME, changeFile } from "../config/stored/changeFile.ts";
+import { noteLedgerRewound } from "../config/stored/copyLineageFile.ts";
 import { PENDING_DIRECTORY, storePendingTransaction } from "../config/stored/pendingTransactions.ts";
 import type { CertifiedState } from "../core/ledger/chain/certifiedState.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
@@ -53,6 +54,7 @@ export async function openRewind(
     const paths = [LEDGER, VOTES, ...OUTBOXES, PENDING_DIRECTORY, CHANGES_FILE_NAME, ...archives];
     const apply = async () => {
       await noteUsedNumber(dataDirectory, lastBill);
+      await noteLedgerRewound(dataDirectory);
       await commitRewind(dataDirectory, { paths, nowMs }, async (staged) => {
         await writeLedger(store, join(staged, LEDGER), head);
         await writeJournals(dataDirectory, staged, plan);

@@ -1,6 +1,7 @@
 /** Adds what is new to the copy on a USB stick. */
 
 import { randomInt } from "node:crypto";
+import { readCopyLineage } from "../../config/stored/copyLineageFile.ts";
 import { hashOf } from "../../core/hash.ts";
 import { type BackupIndex, INDEX_NAME, readBackupIndex } from "../../core/records/backupCopy.ts";
 import type { Verify } from "../../core/signature.ts";
@@ -9,6 +10,7 @@ import type { BackupCopier, GatherContents } from "./backupCopier.ts";
 import { AccountsChangedError } from "./makeBackup.ts";
 
 export type StickModules = {
+  readonly dataDirectory: string;
   readonly openStick: OpenStick;
   readonly copier: Pick<BackupCopier, "copyInto">;
   readonly gather: GatherContents;
@@ -18,6 +20,9 @@ export type StickModules = {
 /** Each copy reads this many of the earlier blocks, so that damage is repaired while the gateway still can. */
 const SAMPLED_BLOCKS = 32;
 
+/** Ends a copy that would replace the stick's ledger with a shorter one. */
+class LedgerShorter extends Error {}
+
 /** Never throws. After a failure, the stick still has its previous copy. */
 export async function copyToStick(modules: StickModules): Promise<StickOutcome> {
   try {
@@ -26,6 +31,7 @@ export async function copyToStick(modules: StickModules): Promise<StickOutcome> 
   } catch (error) {
     // The manager was at work meanwhile, which is no fault of the stick.
     if (error instanceof AccountsChangedError) return copyToStick(modules);
+    if (error instanceof LedgerShorter) return { kind: "newer" };
     if ((error as NodeJS.ErrnoException).code === "ENOSPC") return { kind: "full" };
     return { kind: "failed", why: error instanceof Error ? error.message : String(error) };
   }
@@ -33,14 +39,20 @@ export async function copyToStick(modules: StickModules): Promise<StickOutcome> 
 
 async function copyInto(
   folder: StickFolder,
-  { copier, gather, verify }: StickModules,
+  { dataDirectory, copier, gather, verify }: StickModules,
 ): Promise<StickOutcome> {
   // The copier gathers only if the stick's copy is this gateway's own, and packs a missing block again.
   const outcome = await copier.copyInto(folder, async (copied) => {
+    const contents = await gather(copied);
     const before = readBackupIndex(await folder.read(INDEX_NAME), verify);
-    for (const digest of before === null ? [] : await damagedBlocks(folder, before))
-      await folder.remove(digest);
-    return gather(copied);
+    if (before === null) return contents;
+
+    // After damage to the gateway's ledger, only the stick has the blocks. A rewind gives them up on purpose.
+    const isGivenUp = before.head.order <= readCopyLineage(dataDirectory).continuesOrder;
+    if (before.head.height > (contents.height ?? 0) && !isGivenUp) throw new LedgerShorter();
+
+    for (const digest of await damagedBlocks(folder, before)) await folder.remove(digest);
+    return contents;
   });
 
   switch (outcome.kind) {

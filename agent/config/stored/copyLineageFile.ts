@@ -89,6 +89,11 @@ export function noteCopyContinued(
   });
 }
 
+/** Gives up the blocks in all copies that this directory has made, so that a shorter ledger may replace them. */
+export function noteLedgerRewound(dataDirectory: string): Promise<void> {
+  return noteCopyContinued(dataDirectory, { order: readCopyLineage(dataDirectory).order });
+}
+
 function write(dataDirectory: string, lineage: CopyLineage): Promise<void> {
   return replaceDurably(join(dataDirectory, COPY_LINEAGE_FILE), encode(FORM.write(lineage)));
 }

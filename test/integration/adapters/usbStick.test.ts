@@ -9,6 +9,7 @@ import { checkCopyFile } from "../../../agent/app/backup/copyFile.ts";
 import { copyToStick } from "../../../agent/app/backup/copyToStick.ts";
 import { readPiece } from "../../../agent/app/backup/fullContents.ts";
 import { openCopy } from "../../../agent/app/backup/openCopy.ts";
+import { noteLedgerRewound } from "../../../agent/config/stored/copyLineageFile.ts";
 import { BLOCK_NAME } from "../../../agent/core/records/backupCopy.ts";
 import { verifySignature } from "../../../agent/core/signature.ts";
 import type { StickFolder } from "../../../agent/ports/secondCopy.ts";
@@ -29,11 +30,13 @@ const test = suite(WHAT);
 type World = Awaited<ReturnType<typeof gatewayIn>> & { readonly stick: UsbStick; readonly root: string };
 
 async function gatewayIn(data: string, stick: UsbStick, name = "oak") {
-  const { copier, gather } = await copierOf(data, join(data, "unused"), name);
+  const { copier, world, gather: gatherFiles } = await copierOf(data, join(data, "unused"), name);
+  const gather = async () => ({ ...(await gatherFiles()), height: world.height });
   const place = { ...stick, dataDirectory: data, folderName: FOLDER, maxBytes: 2_000_000 };
   const copy = async (wrap = (folder: StickFolder) => folder) => {
     const openStick = () => openStickFolder(place).then((folder) => folder && wrap(folder));
-    return (await copyToStick({ openStick, copier, gather, verify: verifySignature })).kind;
+    return (await copyToStick({ dataDirectory: data, openStick, copier, gather, verify: verifySignature }))
+      .kind;
   };
 
   /** Returns the statement archives of the stick's copy, which a browser has joined into a file. */
@@ -51,7 +54,7 @@ async function gatewayIn(data: string, stick: UsbStick, name = "oak") {
       ...new Set(await Array.fromAsync(backup.records(), (record) => readPiece(record, path)[0])),
     ].sort();
   };
-  return { data, copy, restored };
+  return { data, world, copy, restored };
 }
 
 /** Runs `use` with a stick that has a user's file and a first copy. The file must survive. */
@@ -149,6 +152,22 @@ test("keeps a newer copy from an older card, and its copy from another gateway",
     assert.is(await (await gatewayIn(join(root, "older"), stick)).copy(), "newer");
     assert.is(await (await gatewayIn(join(root, "other"), stick, "elm")).copy(), "newer");
     assert.equal(await restored(), [FIRST, SECOND]);
+  }));
+
+test("keeps its copy from a gateway that has lost its ledger, but not from one that was rewound", () =>
+  withCopy(async ({ data, world, copy, restored }) => {
+    await writeIn(data, SECOND, "later");
+    world.height = 0;
+    assert.is(await copy(), "newer");
+    assert.equal(await restored(), [FIRST]);
+
+    world.height = 3;
+    await noteLedgerRewound(data);
+    assert.is(await copy(), "copied");
+    assert.equal(await restored(), [FIRST, SECOND]);
+
+    world.height = 0;
+    assert.is(await copy(), "newer");
   }));
 
 if (hasPrograms(WHAT, "unshare", "nsenter")) test.run();

@@ -11,10 +11,12 @@ import { commitRewind, completeRewind } from "../../../agent/adapters/store/rewi
 import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts";
 import { lastUsedNumber } from "../../../agent/config/stored/billNumberFiles.ts";
 import { changeFile } from "../../../agent/config/stored/changeFile.ts";
+import { noteCopyMade, readCopyLineage } from "../../../agent/config/stored/copyLineageFile.ts";
 import { readPendingTransactions } from "../../../agent/config/stored/pendingTransactions.ts";
-import { hashOf } from "../../../agent/core/hash.ts";
+import { hashOf, ZERO_HASH } from "../../../agent/core/hash.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
+import { headFor } from "../../../agent/core/records/backupCopy.ts";
 import { height, microCoins, unixMs } from "../../../agent/core/units.ts";
 import { openRewind } from "../../../agent/rewind/openRewind.ts";
 import { openChain } from "../../../agent/services/ledger/ledgerOpening.ts";
@@ -32,6 +34,19 @@ import { longChain } from "../../support/streets/longChain.ts";
 import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 import { paidBy, steps } from "../../support/streets/prepaidSite.ts";
 import { tenantSite } from "../../support/streets/tenantSite.ts";
+
+const COPY_HEAD = headFor(
+  {
+    chainId: ZERO_HASH,
+    ownerKey: new Uint8Array(33),
+    order: 7,
+    madeAtMs: 0,
+    height: 9,
+    code: "AAAA",
+    endedCodes: [],
+  },
+  { blocks: [], sealed: new Uint8Array() },
+);
 
 const test = suite("edso clock rewind");
 const HOUR_MS = 3_600_000;
@@ -79,7 +94,9 @@ test("the tenant pays for the energy and the days that really passed, and a paym
       [1, 1],
       "the bill is not repeated",
     );
+    await noteCopyMade(directory, COPY_HEAD);
     const copy = await rewind.apply();
+    assert.is(readCopyLineage(directory).continuesOrder, COPY_HEAD.order, "a stick's copy may be shortened");
     assert.is(lastUsedNumber(directory), 1, "the bill's number stays used");
     const [repeated, bill] = await changeFile(directory).load();
     assert.equal([repeated?.outcome, bill?.outcome?.code], [null, "CHANGE_REWOUND"]);
