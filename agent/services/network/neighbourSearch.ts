@@ -48,7 +48,7 @@ export class NeighbourSearch {
   #wasAlone: boolean;
   /** The height of a block that names another gateway. */
   #noted: Height | null;
-  /** The height at which each peer last answered that it has no further block. */
+  /** The height at which each peer last answered that it has no further block, although one was overdue. */
   readonly #levelAt = new Map<string, Height>();
   #stopListening: () => void = () => {};
 
@@ -79,7 +79,12 @@ export class NeighbourSearch {
 
   /** Call this when a peer has no block that this gateway lacks. */
   noteLevel(peerId: string): void {
-    this.#levelAt.set(peerId, this.#modules.ledger.state.height);
+    const { context, ledger, clock } = this.#modules;
+    const { nextInterval, height: at } = ledger.state;
+
+    // An earlier answer proves nothing, because the peer may have received blocks and lost the connection since.
+    if (intervalAt(clock.nowMs(), context.genesis.intervalMs) > nextInterval + 1)
+      this.#levelAt.set(peerId, at);
   }
 
   start(): void {
@@ -113,11 +118,9 @@ export class NeighbourSearch {
 
   /** A former gateway that still runs would close every interval, and the witnesses would have those blocks. */
   #haveWitnessesNothingNew(): boolean {
-    const { context, ledger, self, clock } = this.#modules;
+    const { context, ledger, self } = this.#modules;
     const { state } = ledger;
-    const isOverdue = intervalAt(clock.nowMs(), context.genesis.intervalMs) > state.nextInterval + 1;
-    const isLevel = (peerId: string) => this.#levelAt.get(peerId) === state.height;
-    return isOverdue && witnessesOf(context, state, self).every(isLevel);
+    return witnessesOf(context, state, self).every((peerId) => this.#levelAt.get(peerId) === state.height);
   }
 
   /** Notes the first neighbour, and deletes the note when the last one has left. */

@@ -2,15 +2,21 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { onlyGatewayOf } from "../../../agent/core/ledger/state/onlyGateway.ts";
+import { enrolmentSignBytes } from "../../../agent/core/membership/enrolment.ts";
 import { type Height, height } from "../../../agent/core/units.ts";
 import { readSnapshotRequest } from "../../../agent/core/wire/snapshotRequest.ts";
 import type { UnknownCaller, UnknownCallerHandler } from "../../../agent/ports/transport.ts";
+import {
+  NeighbourSearch,
+  type NeighbourSearchModules,
+} from "../../../agent/services/network/neighbourSearch.ts";
 import { answerRosterHistory } from "../../../agent/services/network/rosterHistoryAnswerer.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { emptyOutboxDisk } from "../../support/fakes/memoryOutbox.ts";
 import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
+import { signMessage } from "../../support/ledger/fixtureSignatures.ts";
 import { commitPaper, paperLedger } from "../../support/ledger/paperLedger.ts";
-import { enrolmentOf, MemoryStreet } from "../../support/streets/memoryStreet.ts";
+import { enrolmentOf, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 import { adminRecover, adoptGenesis, loseVoteJournal, reportsOf } from "../../support/streets/recovery.ts";
 
 /** Longer than a gateway waits for its first contact. */
@@ -137,6 +143,26 @@ test("a witness counts as soon as a block holds its admission", async () => {
   const change = { kind: "admit", enrolment: enrolmentOf("dep2"), isVoter: false } as const;
   await commitPaper(ledger, { intervals: [[]], wish: { content: { kind: "roster", change } } });
   assert.is(onlyGatewayOf(context, ledger.state), null);
+});
+
+test("a witness's answer counts only if a block was already overdue when it came", async () => {
+  const { context } = new MemoryStreet({ gateways: 1 });
+  const ledger = await paperLedger(context, memoryStore(emptyStoreDisk()));
+  const self = onlyGatewayOf(context, ledger.state);
+  const body = { ...enrolmentOf("dep2").body, meters: [] };
+  const enrolment = { body, signature: signMessage(secretKeyOf("dep2"), enrolmentSignBytes(body)) };
+  const content = { kind: "roster", change: { kind: "admit", enrolment, isVoter: false } } as const;
+  await commitPaper(ledger, { intervals: [[]], wish: { content } });
+
+  let missed = 1;
+  const clock = { nowMs: () => (ledger.state.nextInterval + missed) * context.genesis.intervalMs };
+  const modules = { context, ledger, self, clock, votingRight: { isAmnesiac: true } };
+  const search = new NeighbourSearch(modules as unknown as NeighbourSearchModules);
+  search.noteLevel(enrolment.body.peerId);
+  missed = 2;
+  assert.is(search.seemsAlone, false);
+  search.noteLevel(enrolment.body.peerId);
+  assert.is(search.seemsAlone, true);
 });
 
 test("the note is deleted if the ledger has reached its block and names no neighbour", async () => {
