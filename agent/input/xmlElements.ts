@@ -70,11 +70,13 @@ export function xmlParser(
   handlers: XmlHandlers,
   refuse: Refusal,
 ): { write(text: string): void; close(): void } {
-  const parser = sax.parser(true, { strictEntities: true });
+  const parser = sax.parser(true, { strictEntities: true, multipleDocuments: true });
   const tree = treeBuilder(handlers, refuse);
   const localName = nameTable(refuse);
   let attributes: [string, string][] = [];
   parser.onerror = ({ message }) => {
+    // Some programs write an empty line before the declaration, or an invalid one. Nothing here depends on it.
+    if (message.includes("XML declaration")) return void parser.resume();
     throw refuse(msg`is not well-formed XML in line ${parser.line + 1} (${message.split("\n", 1)[0]})`);
   };
   parser.ondoctype = () => {

@@ -184,6 +184,13 @@ test("a workbook's dates, numbers, gaps and stored formula results are read", ()
   assert.is(Buffer.from(csv).toString(), '2026-12-15;;0.3;1.2340;0005;"a;b"\n');
 });
 
+test("CAMT is read despite a misplaced or invalid declaration, and also from joined documents", () => {
+  const { rows } = statementOf(CAMT);
+  const invalid = CAMT.replace("?>", ' standalone="true"?>');
+  for (const file of [`\r\n${CAMT}`, invalid, `${camtOf("")}\n${CAMT}`])
+    assert.equal(statementOf(file).rows.length, rows.length);
+});
+
 test("a damaged, inconsistent or hostile file is refused with its cause", () => {
   const entity = '?><!DOCTYPE d [<!ENTITY a "0001">]>';
   for (const [file, cause] of [
