@@ -1,6 +1,6 @@
 /** `edso bill`: creates the bills of a street, a site or a community for a period. */
 
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import type { BillsView } from "../../api/printed/bills.ts";
 import { BillingError } from "../../app/accounts/billingError.ts";
 import { asDrafts, assertIssuable, type BillsPlan } from "../../app/accounts/bills/billsPlan.ts";
@@ -11,6 +11,7 @@ import { withAccountsOptions, withSession } from "./accountsSession.ts";
 import { billPlanLines, cancellationNotes, settingsWarnings } from "./billText.ts";
 import { copyBills } from "./copyBills.ts";
 import { doubtLines } from "./doubtText.ts";
+import { continueAfterBill } from "./lastBill.ts";
 import { periodOptions, withSettledPeriod } from "./optionValues.ts";
 import { type AccountsFlags, confirm, printLines, type Session, warn } from "./session.ts";
 import { writeBills, writePrivateFiles } from "./writeBills.ts";
@@ -22,6 +23,7 @@ type Flags = AccountsFlags &
     readonly draft?: boolean;
     readonly correct?: boolean;
     readonly replace?: boolean;
+    readonly lastBill?: string;
   };
 
 export function billCommand(dependencies: CliDependencies): Command {
@@ -32,7 +34,13 @@ export function billCommand(dependencies: CliDependencies): Command {
     .option("--draft", "create unnumbered drafts and sign nothing")
     .option("--correct", "issue corrected bills to replace outdated ones")
     .option("--replace", "like --correct, and also replace bills whose issuer, IBAN or texts have changed")
-    .action((named: readonly string[], flags: Flags) => {
+    .addOption(
+      new Option(
+        "--last-bill <number>",
+        "number of a site's last issued bill, if a recovery has lost it",
+      ).conflicts("draft"),
+    )
+    .action(async (named: readonly string[], flags: Flags) => {
       if (named.length > 0 === (flags.all === true))
         throw usageError(
           "either account numbers or --all is required, but not both",
@@ -40,7 +48,8 @@ export function billCommand(dependencies: CliDependencies): Command {
         );
       if (flags.out === undefined && !flags.draft)
         throw usageError("--out is missing", "add --out DIR, or use --draft to see only the totals");
-      return withSession(flags, dependencies, (session) => bill(session, named, flags));
+      if (flags.lastBill !== undefined) await continueAfterBill(flags.lastBill, flags, dependencies);
+      await withSession(flags, dependencies, (session) => bill(session, named, flags));
     });
 }
 

@@ -1,7 +1,6 @@
 /** `edso recover alone`: lets a restored gateway continue a street or site in which no other gateway votes. */
 
 import { Command } from "commander";
-import { EntryError } from "../../app/accounts/entryError.ts";
 import { continueAlone } from "../../app/backup/continueAlone.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
@@ -43,19 +42,9 @@ async function confirmAlone(flags: Flags, dependencies: CliDependencies): Promis
 
   const isAsked = flags.yes !== true && terminal.isAttended === true && keepsSiteAccounts(dataDirectory);
   const lastBill = flags.lastBill ?? (isAsked ? (await terminal.ask(LAST_BILL, "shown")).text : null);
-  if (lastBill !== null) await noteLastBill(lastBill, flags, dependencies);
+  if (lastBill !== null)
+    await (await import("../accounts/lastBill.ts")).continueAfterBill(lastBill, flags, dependencies);
 
   await continueAlone(agent, commandAudit(dataDirectory, dependencies));
   terminal.out("The gateway votes again.\n");
-}
-
-async function noteLastBill(typed: string, flags: Flags, dependencies: CliDependencies): Promise<void> {
-  const { withAccountsSession } = await import("../accounts/accountsSession.ts");
-  const { noteLastIssuedBill } = await import("../../app/accounts/site/unusedNumbers.ts");
-  try {
-    await withAccountsSession(flags, dependencies, ({ accounting }) => noteLastIssuedBill(accounting, typed));
-  } catch (error) {
-    if (!(error instanceof EntryError)) throw error;
-    throw usageError(`${error.detail.why}`, "give the number as it is printed on the bill, or 0");
-  }
 }

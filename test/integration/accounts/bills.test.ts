@@ -161,6 +161,26 @@ test("numbers have no gap, an issued bill never changes, and a correction names 
     assert.is(await code(`bill 2 --draft ${MORNING}`), "BILL_FILE_LOST");
   }));
 
+test("--last-bill leaves the numbers of lost bills unused, also those of last year's series", () => {
+  let nowMs = Date.UTC(2025, 11, 31, 12);
+  return withBilledHouse(
+    async (house) => {
+      const numbersOf = async (words: string) =>
+        (await billsOf(house, words)).bills.map(({ bill }) => bill.number);
+      await appendFile(join(house.directory, "bill.yaml"), "yearlyNumbers: YYYY-001\n");
+      await house.until("2025-03-29 12:00");
+      assert.equal(await numbersOf(`1 ${MORNING}`), [1]);
+
+      nowMs = Date.UTC(2026, 0, 2);
+      const wrong = await house.run(`bill 2 ${MORNING} --last-bill 2024-005 --out ${house.directory}/out`);
+      assert.match(wrong.error, "2024-005 is not the number");
+      assert.equal(await numbersOf(`2 ${MORNING} --last-bill 2025-005`), [6]);
+      assert.is(house.past.state.accounts?.bills, 6);
+    },
+    { nowMs: () => nowMs },
+  );
+});
+
 test("a bill that is based on registers has one price, which the ledger follows, and tax depends on the kind of line", () =>
   withBilledHouse(async (house) => {
     const settings = (yaml: string) =>

@@ -13,7 +13,7 @@ import { intervalIndex } from "../../../core/units.ts";
 import { storedNumber } from "../../../input/billNumbers.ts";
 import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
-import { nextNumbering } from "../bills/numbering.ts";
+import { issuedNumbering, nextNumbering } from "../bills/numbering.ts";
 import { EntryError } from "../entryError.ts";
 import type { SiteAccounts } from "./siteAccounts.ts";
 
@@ -52,7 +52,11 @@ export async function noteLastIssuedBill(accounting: Accounting, typed: string):
   const { siteAccounts } = accounting.site;
   const lastSigned = lastSignedNumber(siteAccounts);
   const calendar = { ...accounting, time: siteAccounts.time, lastNumber: lastSigned };
-  const number = storedNumber(await nextNumbering(calendar, accounting.nowMs()), typed);
+
+  // The lost bills may have begun this year's series, or may all belong to the series of the last known bill.
+  const number =
+    storedNumber(await nextNumbering(calendar, accounting.nowMs()), typed) ??
+    storedNumber(await issuedNumbering(accounting.issued), typed);
   if (number === null || number > lastSigned + MAX_LOST_BILLS)
     throw refusal(msg`${typed} is not the number of one of the next ${MAX_LOST_BILLS} bills`);
 

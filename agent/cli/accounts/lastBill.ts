@@ -1,0 +1,22 @@
+/** The option `--last-bill`, which keeps a site from using the numbers of lost bills again. */
+
+import { EntryError } from "../../app/accounts/entryError.ts";
+import { noteLastIssuedBill } from "../../app/accounts/site/unusedNumbers.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { withSession } from "./accountsSession.ts";
+import type { AccountsFlags } from "./session.ts";
+
+/** Changes the accounts, so a command must read them afterwards. `typed` is a printed or stored number. */
+export async function continueAfterBill(
+  typed: string,
+  flags: AccountsFlags,
+  dependencies: CliDependencies,
+): Promise<void> {
+  try {
+    await withSession(flags, dependencies, ({ accounting }) => noteLastIssuedBill(accounting, typed));
+  } catch (error) {
+    if (!(error instanceof EntryError)) throw error;
+    throw usageError(`${error.detail.why}`, "give the number as it is printed on the bill, or 0");
+  }
+}
