@@ -303,7 +303,7 @@ test("an invited household reads what strangers can learn before it joins, and c
   });
 });
 
-test("a gateway without a time server takes the phone's time, a name in any script, and prints one sheet", () => {
+test("a gateway without a time server takes the phone's time, a name in any script, and prints two sheets", () => {
   let behindMs = 400 * 86_400_000;
   let isSet = false;
   const clock: PageModules["clock"] = {
@@ -337,7 +337,8 @@ test("a gateway without a time server takes the phone's time, a name in any scri
     await tab.press("Save");
     await tab.sees("Your changes are saved.");
     assert.is(await tab.evaluate("document.querySelector('.sheet .home').innerText"), "Oak 1");
-    assert.is((await tab.page.pdf()).toString("latin1").match(/\/Type \/Page\b/g)?.length, 1);
+    await tab.sees("If your gateway or its SD card fails");
+    assert.is((await tab.page.pdf()).toString("latin1").match(/\/Type \/Page\b/g)?.length, 2);
   };
   return withTemporaryDirectory((directory) =>
     withPage({ clock, directory, household: householdIn(directory, { isInStreet: () => true }) }, use),
