@@ -88,7 +88,7 @@ export class Backups {
       file.return(undefined as never).catch(() => {});
     });
     // The first piece needs the key, and the web UI has the memory to derive only one key at a time.
-    const first = await installer.inTurn(() => file.next());
+    const first = await installer.inTurn<IteratorResult<Uint8Array, unknown>>(() => file.next());
     attachAs(context, offer.fileName);
     context.header("transfer-encoding", "chunked");
     return context.body(this.#streamOf(first.done ? new Uint8Array() : first.value, file, outgoing));
