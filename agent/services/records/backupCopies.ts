@@ -81,10 +81,9 @@ export class BackupCopies implements CopiesApi {
   }
 
   async homes(): Promise<CopiedHomesView> {
-    const { byId } = this.#modules.ledger.next.roster;
     const newest = new Map<MemberId, CopyHead>();
     for (const { head } of (await this.#search.heads(null)).toReversed()) newest.set(ownerOf(head), head);
-    const homes = [...newest].flatMap(([id, head]) => (byId.has(id) ? [this.#describe(id, head)] : []));
+    const homes = [...newest].flatMap(([id, head]) => (this.#isKnown(id) ? [this.#describe(id, head)] : []));
     return {
       schema: "edso.copied-homes/1",
       homes: homes.sort((one, other) => (one.name < other.name ? -1 : 1)),
@@ -92,7 +91,7 @@ export class BackupCopies implements CopiesApi {
   }
 
   async find(member: MemberId): Promise<FoundCopyView | null> {
-    const found = this.#modules.ledger.next.roster.byId.has(member) && (await this.#search.newest(member));
+    const found = this.#isKnown(member) && (await this.#search.newest(member));
     if (!found) return null;
 
     const namesOf = (ids: readonly MemberId[]) => ids.map((id) => this.#nameOf(id)).sort();
@@ -138,12 +137,15 @@ export class BackupCopies implements CopiesApi {
   /** Deletes the copies of former members, and those whose backup code has ended. */
   async #tidy(): Promise<void> {
     const { self, ledger, held, clock, isCurrent } = this.#modules;
-    await this.#held.removeWhere(
-      (owner) =>
-        hasMovedOut(ledger.state, self) ||
-        hasMovedOut(ledger.state, owner) ||
-        (isCurrent() && !ledger.next.roster.byId.has(owner)),
-    );
+    for (const owner of await held.owners()) {
+      const isFormer =
+        hasMovedOut(ledger.state, owner) || (isCurrent() && !ledger.next.roster.byId.has(owner));
+
+      // A gateway that is online at its removal has its files. For a failed one, this may be the only copy.
+      if (hasMovedOut(ledger.state, self) || (isFormer && presentGateways(this.#modules).includes(owner)))
+        await this.#held.remove(owner);
+      else if (isFormer) await this.#held.removeLater(owner);
+    }
 
     for (const owner of await held.owners()) {
       const askedAtMs = this.#askedAtMs.get(owner);
@@ -197,7 +199,13 @@ export class BackupCopies implements CopiesApi {
     return { id, name: this.#nameOf(id), madeAtMs, height, bytes, code };
   }
 
+  #isKnown(id: MemberId): boolean {
+    const { next, state } = this.#modules.ledger;
+    return next.roster.byId.has(id) || hasMovedOut(state, id);
+  }
+
+  /** The state has no name for a removed key, and a gateway with new keys may have the former one. */
   #nameOf(id: MemberId): string {
-    return this.#modules.ledger.next.roster.byId.get(id)?.name ?? id;
+    return this.#modules.ledger.next.roster.byId.get(id)?.name ?? `former-${id.slice(-8)}`;
   }
 }

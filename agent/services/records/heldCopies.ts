@@ -6,9 +6,11 @@
  */
 
 import { Turns } from "../../base/turns.ts";
+import { count, decode, encode } from "../../core/codec.ts";
 import { type Hash, hashOf } from "../../core/hash.ts";
 import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { KEEP_DAYS } from "../../core/membership/keepDays.ts";
 import {
   type BackupIndex,
   type CopyHead,
@@ -20,6 +22,7 @@ import {
 } from "../../core/records/backupCopy.ts";
 import { offerSignBytes, type Requested } from "../../core/records/backupMessage.ts";
 import { type RecordsAnswer, refusedWith } from "../../core/records/message.ts";
+import { DAY_MS } from "../../core/units.ts";
 import { hasRoom, keepBlocks, missingBlocks, storedBlock } from "./copyFolder.ts";
 import { type CopyModules, chainIdIn, isHeadOf, provingBytes } from "./copyRequests.ts";
 
@@ -28,6 +31,11 @@ const GIB = 1_073_741_824;
 const HOME_LIMITS = { ownerBytes: GIB, totalBytes: 4 * GIB };
 /** A witness has no meters. It exists to hold a site's copy, which has the whole ledger. */
 const WITNESS_LIMITS = { ownerBytes: 8 * GIB, totalBytes: 16 * GIB };
+/** Every street keeps a former member's readings for this long anyway. */
+const FORMER_MS = KEEP_DAYS.least * DAY_MS;
+/** The file in a former member's folder that has the time at which this gateway learned of the removal. */
+const REMOVED_NAME = "removed";
+const MAX_NOTE_BYTES = 16;
 
 /** A copy that has been offered, and the sizes of the blocks that have not arrived. */
 type Arriving = { readonly index: BackupIndex; readonly lacking: Map<Hash, number> };
@@ -124,10 +132,19 @@ export class HeldCopies {
     });
   }
 
-  /** Deletes the copies of the gateways for which `isGone` is true. */
-  async removeWhere(isGone: (owner: MemberId) => boolean): Promise<void> {
-    for (const owner of (await this.#modules.held.owners()).filter(isGone))
-      await this.#turns.take(() => this.#remove(owner));
+  remove(owner: MemberId): Promise<void> {
+    return this.#turns.take(() => this.#remove(owner));
+  }
+
+  /** Notes when it is first called for an owner, and deletes the copy once that is long enough ago. */
+  removeLater(owner: MemberId): Promise<void> {
+    const { held, clock } = this.#modules;
+    const files = held.folderOf(owner);
+    return this.#turns.take(async () => {
+      const noted = decode((await files.read(REMOVED_NAME)) ?? new Uint8Array(), count(), MAX_NOTE_BYTES);
+      if (noted.kind !== "accept") await files.write(REMOVED_NAME, encode(clock.nowMs()));
+      else if (clock.nowMs() - noted.value >= FORMER_MS) await this.#remove(owner);
+    });
   }
 
   async #expect(owner: MemberId, index: BackupIndex, stored: BackupIndex | null): Promise<RecordsAnswer> {

@@ -4,6 +4,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { keepBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
 import { deleteAccountsFiles } from "../../../agent/config/stored/formerAccountsFiles.ts";
+import { encode } from "../../../agent/core/codec.ts";
 import { hashOf } from "../../../agent/core/hash.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";
@@ -162,7 +163,7 @@ test("erased names and deleted accounts leave the copies, also at a holder that 
     }
   }));
 
-test("a move-out and a rekey free the holders' space, and a dead member's copy stays", () =>
+test("a move-out frees the holders' space at once, and the removal of a dead gateway only after 60 days", () =>
   withCopies({ gateways: 8, newcomers: ["dep8"] }, async (street) => {
     const { context } = street.street;
     await street.off("dep5");
@@ -183,10 +184,26 @@ test("a move-out and a rekey free the holders' space, and a dead member's copy s
     await street.skip(72);
 
     const isOnline = (name) => !["dep4", "dep5"].includes(name);
-    for (const former of ["dep5", "dep6"]) assert.equal(street.holders(former).filter(isOnline), [], former);
+    assert.equal(street.holders("dep6").filter(isOnline), []);
     assert.equal([...street.card("dep6").folders.keys()], ["own"]);
     assert.equal(await street.faults("dep6"), []);
     assert.ok(await street.api("dep1").find(idOf("dep4")));
+
+    const name = `former-${idOf("dep5").slice(-8)}`;
+    assert.ok((await street.api("dep1").homes()).homes.some((home) => home.name === name));
+    assert.is((await street.api("dep1").find(idOf("dep5"))).name, name);
+
+    // Simulating 60 days of blocks would take minutes, so the holders' notes are made older instead.
+    const [first, second] = street.holders("dep5").filter(isOnline);
+    const daysAgo = (days) => encode(street.street.clock.nowMs() - days * 86_400_000);
+    assert.ok(street.folder(first, "dep5").has("removed"));
+    street.folder(first, "dep5").set("removed", daysAgo(60));
+    street.folder(second, "dep5").set("removed", daysAgo(59));
+    await street.pass(1);
+    assert.equal(
+      [street.holders("dep5").includes(first), street.holders("dep5").includes(second)],
+      [false, true],
+    );
   }));
 
 test("a holder takes at most 1 GiB of one owner, and only what the owner offers for its copy", () =>

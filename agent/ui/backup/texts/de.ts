@@ -67,7 +67,7 @@ export const de: typeof en = {
     question: "Was möchten Sie tun?",
     new: "Neues Gateway einrichten",
     restore: "Sicherung wiederherstellen",
-    replace: "Gateway ohne Sicherung ersetzen",
+    replace: "Gateway ohne Sicherungscode ersetzen",
     replaceTitle: "Sie brauchen eine Ersatz-Einladung",
     replaceText:
       "Bitten Sie die Verwaltung der Gemeinschaft, im Verwaltungsbereich eine für Ihren Haushalt auszustellen. Richten Sie unten die Zähler mit dem bisherigen Namen des Haushalts ein und geben Sie danach die Einladung ein. Der Haushalt behält sein Konto. Schalten Sie das alte Gateway nie wieder ein.",

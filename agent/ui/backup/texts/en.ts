@@ -63,7 +63,7 @@ export const en = {
     question: "What do you want to do?",
     new: "Set up a new gateway",
     restore: "Restore a backup",
-    replace: "Replace a gateway without a backup",
+    replace: "Replace a gateway without its backup code",
     replaceTitle: "You need a replacement invitation",
     replaceText:
       "Ask the street’s administrator to issue one for your home, in the administration area. Set up the meters below with the home’s former name, and then enter the invitation. The home keeps its account. Never switch the old gateway on again.",

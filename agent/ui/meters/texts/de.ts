@@ -102,7 +102,7 @@ export const de: typeof en = {
   },
   gateway: {
     title: (name) => (name === "" ? "Gateway ersetzen" : `Gateway von ${name} ersetzen`),
-    lead: "Dieser Weg gilt für ein ausgefallenes Gateway ohne Sicherung. Eine Sicherung wird bei der Einrichtung des neuen Gateways ohne Ihr Zutun eingespielt.",
+    lead: "Dieser Weg gilt, wenn das Gateway und sein Sicherungscode verloren sind. Mit dem Code spielt der Haushalt die Sicherung ein, die seine Nachbarn aufbewahren, und behält seine Abrechnungen.",
     keeps: "Sie erstellen eine Einladung für das neue Gateway. Der Haushalt behält Namen, Konto und offene Rechnungen. Wer die Einladung hat, kann diesen Haushalt übernehmen.",
     gap: (time) => `Die Energie des Haushalts seit ${time} ist nicht abgerechnet. Das geschieht nachträglich für jeden Zähler, der Seriennummer und Aufgabe behält. Wird auch ein Zähler getauscht, schließen Sie zuerst die Lücke.`,
     treasurer: "Dieses Gateway führt die Rechnungen der Gemeinschaft. Übernehmen Sie danach die Buchführung auf der Sicherungsseite des neuen Gateways.",
@@ -115,7 +115,7 @@ export const de: typeof en = {
     off: "Das alte Gateway bleibt ausgeschaltet",
     offMissing: "Bestätigen Sie, dass das alte Gateway ausgeschaltet bleibt.",
     local: "Das neue Gateway ist im selben lokalen Netz wie dieses",
-    next: (name) => `Wählen Sie bei der Einrichtung des neuen Gateways „Ein Gateway ohne Sicherung ersetzen“. Richten Sie die folgenden Zähler mit denselben Aufgaben ein, nennen Sie den Haushalt ${name} und treten Sie mit dieser Einladung bei.`,
+    next: (name) => `Wählen Sie bei der Einrichtung des neuen Gateways „Gateway ohne Sicherungscode ersetzen“. Richten Sie die folgenden Zähler mit denselben Aufgaben ein, nennen Sie den Haushalt ${name} und treten Sie mit dieser Einladung bei.`,
     invited: (time) => `Eine Einladung wartet bis ${time} auf das neue Gateway.`,
     active: "Das neue Gateway ist aktiv.",
     back: "Zurück zu den Haushalten",

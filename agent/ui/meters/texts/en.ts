@@ -99,7 +99,7 @@ export const en = {
   },
   gateway: {
     title: (name: string) => (name === "" ? "Replace a gateway" : `Replace the gateway of ${name}`),
-    lead: "Use this if the gateway is lost and has no backup. A backup is restored in the new gateway’s setup, and needs nothing from you.",
+    lead: "Use this if the gateway and its backup code are both lost. With the code, the household restores the backup that its neighbours hold, and keeps its statements.",
     keeps: "You create an invitation for the new gateway. The home keeps its name, its account and its open bills. Anyone who has the invitation can take over this home.",
     gap: (time: string) => `The home’s energy since ${time} is not settled. It is settled afterwards for each meter that keeps its serial number and role. If a meter is replaced too, close the gap first.`,
     treasurer: "This gateway keeps the street’s bills. Afterwards, take the accounts over on the new gateway’s backup page.",
@@ -112,7 +112,7 @@ export const en = {
     off: "The old gateway stays switched off",
     offMissing: "Confirm that the old gateway stays switched off.",
     local: "The new gateway is on the same local network as this one",
-    next: (name: string) => `In the new gateway’s setup, choose “Replace a gateway without a backup”. Set up the meters below with the same roles, name the home ${name}, and join with this invitation.`,
+    next: (name: string) => `In the new gateway’s setup, choose “Replace a gateway without its backup code”. Set up the meters below with the same roles, name the home ${name}, and join with this invitation.`,
     invited: (time: string) => `An invitation is waiting for the new gateway until ${time}.`,
     active: "The new gateway is active.",
     back: "Back to the homes",
