@@ -1,5 +1,6 @@
-/** Fetches the backup code, and shows it. The gateway begins to use a new code only once it is shown. */
+/** Fetches the backup code, and shows it. The gateway begins to use a new code only once it is shown or kept. */
 
+import { signal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { type Answer, act, Secret } from "../gateway.ts";
@@ -9,6 +10,8 @@ import { deGateway } from "../texts/deGateway.ts";
 import { enGateway } from "../texts/enGateway.ts";
 
 const { sheet } = translated({ en: enGateway, de: deGateway });
+/** The gateway's response to the newest report. */
+const reported = signal<{ readonly code: string; readonly isAccepted: boolean } | null>(null);
 
 /** The gateway requires the password once the household has one. */
 export async function askBackupCode(password?: string, isNewCode = false): Promise<Answer<string>> {
@@ -32,20 +35,22 @@ export function useSetupBackupCode(hasPassword: boolean): string | null {
   return hasPassword ? null : code;
 }
 
-/** Returns false if the gateway has not stored the code. */
+/** Returns false if the gateway does not know the code. */
 export async function reportShown(code: string, isKept: boolean): Promise<boolean> {
-  return (await act("recovery/code/shown", { codeStart: code.split("-")[0], isKept })).kind === "done";
+  const { kind } = await act("recovery/code/shown", { codeStart: code.split("-")[0], isKept });
+  reported.value = { code, isAccepted: kind === "done" };
+  return kind === "done";
 }
 
 export function BackupCode({ code, class: kind }: { readonly code: string; readonly class: string }): VNode {
-  const [isStored, setStored] = useState<boolean | null>(null);
-  useEffect(() => void reportShown(code, false).then(setStored), [code]);
+  const isAccepted = reported.value?.code === code ? reported.value.isAccepted : null;
+  useEffect(() => void reportShown(code, false), [code]);
   return (
     <>
-      <p class={`${kind} backup-code`} aria-busy={isStored === null}>
+      <p class={`${kind} backup-code`} aria-busy={isAccepted === null}>
         {code}
       </p>
-      {isStored === false && <FaultText>{sheet.backupCodeUnstored}</FaultText>}
+      {isAccepted === false && <FaultText>{sheet.backupCodeUnstored}</FaultText>}
     </>
   );
 }

@@ -27,7 +27,7 @@ const { sheet } = t;
 const dayText = dateText({ dateStyle: "long" });
 
 /** `keep` tells the gateway that the household has the backup code. */
-export type NewSheet = { readonly pages: VNode; readonly backupCode: string; keep(): Promise<unknown> };
+export type NewSheet = { readonly pages: VNode; readonly backupCode: string; keep(): Promise<boolean> };
 
 /** Loads the sheet of the backup code. With a recovery code, the handover sheet comes before it. */
 export async function loadSheet(

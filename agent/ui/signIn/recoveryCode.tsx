@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { refreshOwner } from "../frame/session.ts";
 import type { Answer } from "../gateway.ts";
 import { Title } from "../home/components.tsx";
@@ -39,12 +40,18 @@ export async function showBackupCode(password: string, isNewCode = false): Promi
 export function RecoveryCode({ kind, code }: NewCode): VNode {
   const texts = kind === "recovery" ? t.door.newCode : { ...t.door.newCode, ...t.door.backupCode };
   const sheet = newSheet.value;
-  const printSheet = () => {
-    void sheet?.keep();
-    print();
-  };
+
+  // The browser's own command prints the sheet too.
+  useEffect(() => {
+    const keep = () => void sheet?.keep();
+    addEventListener("beforeprint", keep);
+    return () => removeEventListener("beforeprint", keep);
+  }, [sheet]);
+
+  const [hasWarned, setWarned] = useState(false);
   const leave = async () => {
-    await sheet?.keep();
+    // If the gateway has not stored the code, the sheet now says so, and must stay until it has been read.
+    if ((await sheet?.keep()) === false && !hasWarned) return setWarned(true);
     await refreshOwner();
     if (nextScreen !== null) location.replace(nextScreen);
     nextScreen = null;
@@ -60,7 +67,7 @@ export function RecoveryCode({ kind, code }: NewCode): VNode {
         <p role="status">{sheet === undefined ? t.busy : sheet === null ? texts.noSheet : texts.keep}</p>
         {sheet !== undefined && (
           <p class="buttons">
-            <button type="button" class="main" onClick={printSheet}>
+            <button type="button" class="main" onClick={() => print()}>
               {texts.print}
             </button>
             <button type="button" onClick={leave}>

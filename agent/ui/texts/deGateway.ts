@@ -50,7 +50,7 @@ export const deGateway: typeof enGateway = {
     handedOver: "Übergebene Dateien",
     backupCode: "Sicherungscode",
     backupCodeText: "Nur dieser Code öffnet die Sicherungen Ihres Gateways. Ihre Nachbarn brauchen ihn nie.",
-    backupCodeFirst: "Er gilt, bis Sie Ihr Passwort festlegen. Dann erhalten Sie einen neuen Code.",
+    backupCodeFirst: "Er gilt, bis Sie den neuen Code bestätigen, den Sie mit Ihrem Passwort erhalten.",
     backupCodeOwn:
       "Bewahren Sie dieses Blatt getrennt vom Übergabeblatt auf, und zeigen Sie es nicht Ihrem Installateur. Ein früherer Code öffnet nur die Dateien, die heruntergeladen wurden, solange er galt.",
     backupCodeUnstored:

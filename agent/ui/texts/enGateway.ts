@@ -48,7 +48,7 @@ export const enGateway = {
     handedOver: "Files that were handed over",
     backupCode: "Backup code",
     backupCodeText: "Only this code opens your gateway’s backups. Your neighbours never need it.",
-    backupCodeFirst: "It is valid until you set your password. You then get a new code.",
+    backupCodeFirst: "It is valid until you confirm the new code that comes with your password.",
     backupCodeOwn:
       "Keep this sheet apart from the handover sheet, and do not show it to your installer. An earlier code opens only the files that were downloaded while it was valid.",
     backupCodeUnstored:

@@ -1,9 +1,13 @@
-/** Gives a browser the backup code. A new code is stored only once the browser reports that it shows it. */
+/**
+ * Gives a browser the backup code. A new code is stored only once the browser reports that it shows it. One that nobody
+ * has asked for waits until the household has kept it, because the neighbours' copies need a code that is on paper.
+ */
 
 import { randomBytes } from "node:crypto";
 import type { Audit } from "../../app/access/audit.ts";
 import { noteBackupCodeKept, useBackupCode, validBackupCode } from "../../app/access/ownBackupCode.ts";
 import { drawBackupCode, storedBackupCode } from "../../app/backup/backupCodeFile.ts";
+import { readCopyLineage } from "../../config/stored/copyLineageFile.ts";
 import { fromHex, toHex } from "../../core/bytes.ts";
 import { firstGroupOf } from "../../core/membership/backupCode.ts";
 import { encryptPassphrase, PASSPHRASE_SECRET_BYTES } from "../../core/membership/sealedPassphrase.ts";
@@ -14,6 +18,7 @@ import type { PageParts } from "../pageParts.ts";
 export class BackupCodes {
   readonly #parts: PageParts;
   #drawn: string | null = null;
+  #isDrawnUnasked = false;
 
   constructor(parts: PageParts) {
     this.#parts = parts;
@@ -22,16 +27,13 @@ export class BackupCodes {
   /** Returns the code for a sheet. It is a new one if `isNew` is set, or if the stored one is not the household's. */
   async forSheet(isNew: boolean): Promise<string> {
     if (isNew) return this.#draw();
-    const { household, recovery } = this.#parts.modules;
+    const { household, dataDirectory } = this.#parts.modules;
     const valid = await validBackupCode(household.files);
     if (valid !== null) return valid;
 
-    // A new code would also end a newer copy that a neighbour holds, which only the household may decide.
-    const copies = await recovery
-      .agent()
-      .ownCopy()
-      .catch(() => null);
-    return copies?.state === "newer" ? this.forFile() : this.#draw();
+    const stored = storedBackupCode(dataDirectory);
+    if (stored !== null && (await this.#mayLackCopiedFiles())) return stored;
+    return this.#draw({ isUnasked: stored !== null });
   }
 
   forFile(): string {
@@ -50,6 +52,7 @@ export class BackupCodes {
       const known = [storedBackupCode(files.dataDirectory), this.#drawn];
       const code = known.findLast((one) => one !== null && firstGroupOf(one) === codeStart);
       if (!code) throw new AccountsError("PAGE_JOB_GONE");
+      if (code === this.#drawn && this.#isDrawnUnasked && !isKept) return;
 
       await useBackupCode({ files, audit }, code);
       if (code === this.#drawn) this.#drawn = null;
@@ -57,8 +60,26 @@ export class BackupCodes {
     });
   }
 
-  #draw(): string {
+  /**
+   * Returns true if a neighbour's copy has files that this gateway lacks, or may have. A new code would end that copy,
+   * which only the household may decide.
+   */
+  async #mayLackCopiedFiles(): Promise<boolean> {
+    const { recovery, dataDirectory } = this.#parts.modules;
+    const copies = await recovery
+      .agent()
+      .ownCopy()
+      .catch(() => null);
+    if (copies?.state === "newer") return true;
+
+    // After a restore from a downloaded file, the agent takes the statement archives before its first delivery.
+    const isFromFile = readCopyLineage(dataDirectory).continuesMs > 0;
+    return isFromFile && (copies === null || (copies.state !== "alone" && copies.holders.length === 0));
+  }
+
+  #draw({ isUnasked = false } = {}): string {
     this.#drawn = drawBackupCode();
+    this.#isDrawnUnasked = isUnasked;
     return this.#drawn;
   }
 }

@@ -12,6 +12,7 @@ import { newBackupCode, storedBackupCode } from "../../../agent/app/backup/backu
 import { restoringPaths } from "../../../agent/app/backup/stagedRestore.ts";
 import { recoveryAdvice } from "../../../agent/app/doctor/recoveryAdvice.ts";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
+import { noteCopyContinued } from "../../../agent/config/stored/copyLineageFile.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
@@ -22,7 +23,7 @@ import { eventually } from "../../support/base/until.ts";
 import { enrolmentOf, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 import { ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
 import { overTls } from "../../support/web/overNetwork.ts";
-import { OWN_CODE } from "../../support/web/pageWorld.ts";
+import { OWN_CODE, recoveryIn } from "../../support/web/pageWorld.ts";
 import { installerAt, keysWith, withGatewayPage } from "../../support/web/recoveryWorld.ts";
 
 const OLD_PORT = "/dev/serial/by-id/usb-old-adapter";
@@ -158,7 +159,11 @@ test("a code is stored only once it is shown, and the household replaces every c
       const own = await ask({ password: PASSWORD });
       assert.is(await showCode(unseen), "PAGE_JOB_GONE");
       await showCode(own);
-      assert.equal(await state(), [own, true]);
+      assert.equal(
+        await state(),
+        [installers, true],
+        "a household that closes the tab has only its old sheet",
+      );
       await showCode(own, true);
       assert.equal([await state(), await ask({ password: PASSWORD })], [[own, false], own]);
 
@@ -182,6 +187,28 @@ test("a code is stored only once it is shown, and the household replaces every c
       );
     }),
   ));
+
+test("a gateway that was restored from a downloaded file keeps its code until a neighbour holds its copy", () =>
+  withTemporaryDirectory(async (directory) => {
+    const stored = await newBackupCode(await gatewayIn(directory));
+    let copies: object | null = null;
+    const ownCopy = async () => copies ?? Promise.reject(new Error("no agent"));
+    const recovery = { ...recoveryIn(directory), agent: () => ({ ownCopy }) } as never;
+    await withGatewayPage(directory, { recovery }, async ({ url }) => {
+      const { browser, post } = await installerAt(url);
+      const code = await new OwnerFiles(directory, randomBytes).newCode();
+      await browser.send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
+      const keepsCode = async (state: string | null, holders: readonly object[] = []) => {
+        copies = state === null ? null : { state, holders };
+        return openCode((await post("code", { password: PASSWORD }, { phoneKey })).sealedCode) === stored;
+      };
+      assert.equal([await keepsCode("waiting"), await keepsCode("newer", [{}])], [false, true]);
+
+      await noteCopyContinued(directory, { madeAtMs: 1 });
+      assert.equal([await keepsCode(null), await keepsCode("waiting")], [true, true]);
+      assert.equal([await keepsCode("waiting", [{}]), await keepsCode("alone")], [false, false]);
+    });
+  }));
 
 test("doctor gives advice only if no neighbour can hold the backup, or if one holds a newer backup", () =>
   withTemporaryDirectory(async (directory) => {
