@@ -122,6 +122,7 @@ test("a holder keeps its last whole copy until the next one is whole", () =>
 
 test("a new code ends the old copies, also at a holder that was off until the owner had died", () =>
   withCopies({}, async (street) => {
+    const old = new Map(street.folder("dep4"));
     await street.off("dep4");
     await keepBackupCode(street.card("dep1").directory, NEXT_CODE);
     await street.pass(1);
@@ -136,6 +137,12 @@ test("a new code ends the old copies, also at a holder that was off until the ow
     await street.pass(2);
     assert.equal(street.holders(), ["dep2", "dep3"]);
     assert.is((await street.api("dep4").find(idOf("dep1"))).code, "BBBB");
+
+    // Not even damaged copies under the new code make a gateway hand out one under the old code.
+    street.card("dep4").folders.set(idOf("dep1"), old);
+    for (const holder of ["dep2", "dep3"])
+      street.folder(holder).set(street.index(holder).body.blocks[0].digest, Uint8Array.of(1));
+    assert.is(await street.api("dep4").find(idOf("dep1")), null);
   }));
 
 test("erased names and deleted accounts leave the copies, also at a holder that was off and has been replaced", () =>
