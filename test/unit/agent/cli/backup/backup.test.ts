@@ -72,7 +72,7 @@ backup("restores keys, configuration and enrolment, but no vote journal", async 
     });
     assert.equal([made.exit, made.error], [0, ""]);
     assert.equal(questions, ["hidden new passphrase for the backup: ", "hidden confirm passphrase: "]);
-    assert.match(made.out, "there is no genesis yet");
+    assert.match(made.out, "It has no genesis");
     assert.is((await stat(file)).mode & 0o777, 0o600);
     assert.not.match(await readFile(file, "latin1"), "dep1");
     const restored = await edso(["restore", file, "--data", back], { ...REAL_DISK, answers: PASSPHRASE });

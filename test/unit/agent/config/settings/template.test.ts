@@ -104,6 +104,8 @@ test("has a variable for every setting outside the lines", () => {
       "EDSO_SURPLUS_CLAIMS",
       "EDSO_SURPLUS_SHARES_POWER",
       "EDSO_SURPLUS_EVCC_URL",
+      "EDSO_SECOND_COPY",
+      "EDSO_STICK_DIRECTORY",
       "EDSO_RECORDS_MAKE",
       "EDSO_RECORDS_MAX_MEBIBYTES",
       "EDSO_OBJECT_STORE_URL",

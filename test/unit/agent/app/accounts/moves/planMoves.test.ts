@@ -25,7 +25,7 @@ import {
 import { failsWith } from "../../../../../support/base/failure.ts";
 import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
 
-const keeper = { splitAt: async (accounts) => accounts, place: {} };
+const keeper = { splitAt: async (accounts) => accounts, place: { dataDirectory: "/nonexistent" } };
 const RENTED = tenancy(FLAT_1, "0001", 0, 5n);
 const ADA = { "0001": { name: "Ada", address: "Ulm" } };
 
