@@ -2,7 +2,11 @@
 
 import type { VNode } from "preact";
 import { HOTSPOT_PAGE, type Hotspot } from "../../core/installation/wifi.ts";
-import { t } from "./messages.ts";
+import { translated } from "../shared/translated.ts";
+import { deHotspot } from "./texts/deHotspot.ts";
+import { enHotspot } from "./texts/enHotspot.ts";
+
+const t = translated({ en: enHotspot, de: deHotspot });
 
 /** The password stays on one line, because a hyphen at the end of a line may or may not belong to it. */
 export function HotspotAdvice({ name, password }: Hotspot): VNode {

@@ -42,9 +42,6 @@ export const de: typeof en = {
     interrupted: "Der Versuch wurde unterbrochen. Versuchen Sie es noch einmal.",
   },
   hotspotTitle: "Wenn Sie einen neuen Router bekommen",
-  hotspotOpens: (name) =>
-    `Nach etwa fünf Minuten ohne Netz öffnet das Gateway sein eigenes WLAN ${name}. Verbinden Sie sich mit dem Passwort`,
-  hotspotPage: (address) => `und wählen Sie unter ${address} Ihr Netz.`,
   hotspotKeep:
     "Notieren Sie diese Angaben, falls sie nicht auf dem Etikett des Gateways oder Ihrem Übergabeblatt stehen.",
   refusals: {

@@ -38,9 +38,6 @@ export const en = {
     interrupted: "The attempt was interrupted. Try again.",
   },
   hotspotTitle: "If you get a new router",
-  hotspotOpens: (name: string) =>
-    `After about five minutes without a network, the gateway opens its own Wi-Fi network ${name}. Join it with the password`,
-  hotspotPage: (address: string) => `and open ${address} to choose your network.`,
   hotspotKeep: "Write this down unless it is on the gateway’s label or your handover sheet.",
   refusals: {
     WIFI_BUSY: "The gateway is trying a network. Try again in a minute.",
