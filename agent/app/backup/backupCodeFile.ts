@@ -8,9 +8,9 @@
  */
 
 import { randomBytes } from "node:crypto";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { BACKUP_CODE_BYTES, backupCodeOf, readBackupCode } from "../../core/membership/backupCode.ts";
-import { replaceDurably } from "../../files/durableFile.ts";
+import { makeDirectoryDurably, replaceDurably } from "../../files/durableFile.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
 
 export const BACKUP_CODE_FILE = "keys/backup.key";
@@ -26,8 +26,10 @@ export function drawBackupCode(): string {
   return backupCodeOf(randomBytes(BACKUP_CODE_BYTES));
 }
 
-export function keepBackupCode(dataDirectory: string, code: string): Promise<void> {
-  return replaceDurably(join(dataDirectory, BACKUP_CODE_FILE), `${code}\n`);
+export async function keepBackupCode(dataDirectory: string, code: string): Promise<void> {
+  const path = join(dataDirectory, BACKUP_CODE_FILE);
+  await makeDirectoryDurably(dirname(path));
+  await replaceDurably(path, `${code}\n`);
 }
 
 /** Draws and stores a code, which the caller must print. */
