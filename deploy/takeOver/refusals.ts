@@ -66,9 +66,13 @@ export function isCopy(folder: string, copy: string): boolean {
 /** Returns the paths of all files below `folder`, and none if it is not a folder. */
 export function filesIn(folder: string): readonly string[] {
   if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return [];
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map(({ parentPath, name }) => join(parentPath, name));
+
+  // A recursive `readdir` would follow links.
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    if (entry.isDirectory()) return filesIn(path);
+    return entry.isFile() ? [path] : [];
+  });
 }
 
 /** A link or a bind mount can give one file two paths, and deleting one of them would then lose it. */

@@ -4,7 +4,7 @@
  * disk.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { chmod, chown, lchown, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { chmod, chown, lchown, mkdir, opendir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
 import { loadConfig } from "../../agent/config/settings/load.ts";
@@ -154,7 +154,9 @@ async function explained(work: () => Promise<void>, staged: string): Promise<voi
 async function giveTo({ uid, gid }: Owner, folder: string): Promise<void> {
   await chmod(folder, 0o700);
   await lchown(folder, uid, gid);
-  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true }))
+
+  // A recursive `readdir` would follow links, and give the service files outside its folder.
+  for await (const entry of await opendir(folder, { recursive: true }))
     await lchown(join(entry.parentPath, entry.name), uid, gid);
 }
 
