@@ -6,14 +6,12 @@ import type { OwnBill, OwnBillsView, OwnTransfer } from "../../app/accounts/deli
 import { inGroupsOfFour } from "../../input/bankIdentifiers.ts";
 import { right } from "../frame/session.ts";
 import { type Answer, askHousehold } from "../gateway.ts";
+import { laterTexts } from "../home/laterTexts.ts";
 import { Button } from "../shared/form.tsx";
 import { dateText, isolateName, money } from "../shared/format.ts";
 import { usePolling } from "../shared/polling.ts";
 import { useQuery } from "../shared/query.ts";
 import { type Column, Table } from "../shared/table.tsx";
-import { translated } from "../shared/translated.ts";
-import { de } from "./texts/de.ts";
-import { en } from "./texts/en.ts";
 
 type Currency = Pick<OwnBill, "currency" | "digits">;
 
@@ -24,7 +22,6 @@ const BEHIND_REFRESH_MS = 3_000;
 /** Bills that are not paid are always shown. */
 const SHOWN_AT_FIRST = 3;
 
-const t = translated({ en, de });
 const days = dateText({ dateStyle: "medium", timeZone: "UTC" });
 const instants = dateText({ dateStyle: "medium", timeStyle: "short" });
 
@@ -63,14 +60,17 @@ export function BillList({ view }: { readonly view: OwnBillsView }): VNode {
   const bills = view.bills.filter((bill, at) => showsAll || at < SHOWN_AT_FIRST || bill.openCents !== 0);
   return (
     <section class="own-bills">
-      <h2>{t.title}</h2>
-      {view.isUnconfirmed && <p class="notice bad">{t.unconfirmed}</p>}
+      <h2>{laterTexts.ownBills.title}</h2>
+      {view.isUnconfirmed && <p class="notice bad">{laterTexts.ownBills.unconfirmed}</p>}
       <Table columns={COLUMNS} rows={bills} rowKey={({ hash }) => hash} />
-      {bills.length < view.bills.length && <Button onClick={() => setShowsAll(true)}>{t.all}</Button>}
-      {view.missing > 0 && <p class="quiet">{t.missing(view.missing)}</p>}
+      {bills.length < view.bills.length && (
+        <Button onClick={() => setShowsAll(true)}>{laterTexts.ownBills.all}</Button>
+      )}
+      {view.missing > 0 && <p class="quiet">{laterTexts.ownBills.missing(view.missing)}</p>}
       <p class="quiet">
-        {t.asOf(instants(view.receivedMs))} {view.sender !== null && t.sender(isolateName(view.sender))}{" "}
-        {view.isBehind && !view.isUnconfirmed && t.behind}
+        {laterTexts.ownBills.asOf(instants(view.receivedMs))}{" "}
+        {view.sender !== null && laterTexts.ownBills.sender(isolateName(view.sender))}{" "}
+        {view.isBehind && !view.isUnconfirmed && laterTexts.ownBills.behind}
       </p>
     </section>
   );
@@ -79,16 +79,16 @@ export function BillList({ view }: { readonly view: OwnBillsView }): VNode {
 function Transfer({ transfer, ...currency }: Currency & { readonly transfer: OwnTransfer }): VNode {
   const { cents, holder, iban, bic, reference, code } = transfer;
   const facts = [
-    [t.payee, iban && holder],
+    [laterTexts.ownBills.payee, iban && holder],
     ["IBAN", iban && inGroupsOfFour(iban)],
     ["BIC", bic],
-    [t.reference, inGroupsOfFour(reference)],
+    [laterTexts.ownBills.reference, inGroupsOfFour(reference)],
   ].filter(([, value]) => value);
   return (
     <section class="own-transfer">
-      <h2>{t.toTransfer}</h2>
+      <h2>{laterTexts.ownBills.toTransfer}</h2>
       <p class="figure">{amountText(cents, currency)}</p>
-      {transfer.isPayeeChanged && <p class="notice bad">{t.payeeChanged}</p>}
+      {transfer.isPayeeChanged && <p class="notice bad">{laterTexts.ownBills.payeeChanged}</p>}
       <ul class="checks rows">
         {facts.map(([name, value]) => (
           <li>
@@ -105,14 +105,15 @@ function Transfer({ transfer, ...currency }: Currency & { readonly transfer: Own
           height="200"
           viewBox={`0 0 ${code.size} ${code.size}`}
           role="img"
-          aria-label={t.code}
+          aria-label={laterTexts.ownBills.code}
         >
           <path d={`M0 0h${code.size}v${code.size}H0z`} fill="#fff" />
           <path d={code.path} fill="#000" shape-rendering="crispEdges" />
         </svg>
       )}
       <p class="quiet">
-        {iban === null && t.noAccount} {code && t.scan} {t.delay}
+        {iban === null && laterTexts.ownBills.noAccount} {code && laterTexts.ownBills.scan}{" "}
+        {laterTexts.ownBills.delay}
       </p>
     </section>
   );
@@ -123,8 +124,8 @@ const COLUMNS: readonly Column<OwnBill>[] = [
     cell: (bill) => (
       <>
         <b>{billTitle(bill)}</b>
-        <small>{t.period(dayText(bill.firstDay), dayText(bill.lastDay))}</small>
-        {bill.dueDate !== null && <small>{t.due(dayText(bill.dueDate))}</small>}
+        <small>{laterTexts.ownBills.period(dayText(bill.firstDay), dayText(bill.lastDay))}</small>
+        {bill.dueDate !== null && <small>{laterTexts.ownBills.due(dayText(bill.dueDate))}</small>}
         {bill.state === "overdue" ? <strong>{stateText(bill)}</strong> : stateText(bill)}
       </>
     ),
@@ -143,13 +144,16 @@ const COLUMNS: readonly Column<OwnBill>[] = [
 ];
 
 function billTitle({ printedNumber, totalCents }: OwnBill): string {
-  return (totalCents < 0 ? t.creditNote : t.bill)(printedNumber);
+  return (totalCents < 0 ? laterTexts.ownBills.creditNote : laterTexts.ownBills.bill)(printedNumber);
 }
 
 function stateText({ state, date, totalCents, rest }: OwnBill): string {
-  const texts = totalCents < 0 ? { ...t.states, ...t.creditStates } : t.states;
+  const texts =
+    totalCents < 0
+      ? { ...laterTexts.ownBills.states, ...laterTexts.ownBills.creditStates }
+      : laterTexts.ownBills.states;
   const text = texts[state](date && dayText(date));
-  return rest === null ? text : `${text}, ${t.rest(amountText(rest.cents, rest))}`;
+  return rest === null ? text : `${text}, ${laterTexts.ownBills.rest(amountText(rest.cents, rest))}`;
 }
 
 function amountText(cents: number, { currency, digits }: Currency): string {

@@ -4,6 +4,7 @@ import { deAdmission } from "./deAdmission.ts";
 import { deGateway } from "./deGateway.ts";
 import { deInvitations } from "./deInvitations.ts";
 import { deMeters } from "./deMeters.ts";
+import { deOwnGateway } from "./deOwnGateway.ts";
 import { dePrices } from "./dePrices.ts";
 import { deRecordTerms } from "./deRecordTerms.ts";
 import type { Texts } from "./en.ts";
@@ -192,8 +193,8 @@ export const de: Texts = {
     ],
   },
   roles: deGateway.roles,
-  clock: deGateway.clock,
-  own: deGateway.own,
+  clock: deOwnGateway.clock,
+  own: deOwnGateway.own,
   invite: deInvitations.invite,
   invited: deInvitations.invited,
   automatic: deInvitations.automatic,
@@ -201,7 +202,7 @@ export const de: Texts = {
   summary: dePrices.summary,
   change: dePrices.change,
   refusals: {
-    ...deGateway.refusals,
+    ...deOwnGateway.refusals,
     ...deInvitations.refusals,
     ...dePrices.refusals,
     PAGE_NOT_NOW:

@@ -4,6 +4,7 @@ import { enAdmission } from "./enAdmission.ts";
 import { enGateway } from "./enGateway.ts";
 import { enInvitations } from "./enInvitations.ts";
 import { enMeters } from "./enMeters.ts";
+import { enOwnGateway } from "./enOwnGateway.ts";
 import { enPrices } from "./enPrices.ts";
 import { enRecordTerms } from "./enRecordTerms.ts";
 
@@ -184,8 +185,8 @@ export const en = {
     ],
   },
   roles: enGateway.roles,
-  clock: enGateway.clock,
-  own: enGateway.own,
+  clock: enOwnGateway.clock,
+  own: enOwnGateway.own,
   invite: enInvitations.invite,
   invited: enInvitations.invited,
   automatic: enInvitations.automatic,
@@ -193,7 +194,7 @@ export const en = {
   summary: enPrices.summary,
   change: enPrices.change,
   refusals: {
-    ...enGateway.refusals,
+    ...enOwnGateway.refusals,
     ...enInvitations.refusals,
     ...enPrices.refusals,
     PAGE_NOT_NOW: "The setup was changed from another device. The page now shows the current state.",

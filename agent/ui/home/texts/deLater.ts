@@ -1,5 +1,6 @@
 /** The German texts of the screens that the dashboard loads on first use. */
 
+import { de as ownBills } from "../../ownBills/texts/de.ts";
 import { deAdmission } from "../../texts/deAdmission.ts";
 import { deAccess } from "./deAccess.ts";
 import { deApiKeys } from "./deApiKeys.ts";
@@ -11,6 +12,7 @@ import type { LaterTexts } from "./enLater.ts";
 export const deLater: LaterTexts = {
   access: deAccess,
   admission: deAdmission,
+  ownBills,
   counters: { generation: "Erzeugung", consumption: "Verbrauch", grid: "Netzbezug", export: "Einspeisung" },
   historyGap: (first, last) => `Ihr Gateway hat keine Werte vom ${first} bis zum ${last}, daher fehlen sie hier. Ihr Kontostand enthält diese Zeit.`,
   compare: {
