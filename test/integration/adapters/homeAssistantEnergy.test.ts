@@ -17,6 +17,7 @@ import { MoneyCounter } from "../../../agent/adapters/homeAssistant/moneyCounter
 import { LOST_SERIES } from "../../../agent/config/stored/seriesFiles.ts";
 import { encodeBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { freePorts } from "../../support/base/freePorts.ts";
+import { sampleOf } from "../../support/base/sampleOf.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { until } from "../../support/base/until.ts";
 import { eventLog } from "../../support/fakes/eventLog.ts";
@@ -217,7 +218,7 @@ if (hasPrograms("Home Assistant's energy", MOSQUITTO, "mosquitto_sub", "openssl"
   test("no mix of restarts, restores, resets and new meters books energy that did not flow", () =>
     withHome("grid", async (home) => {
       const seed = propertySeed("homeAssistantEnergy");
-      const mishaps = fc.sample(fc.constantFrom(...Object.keys(MISHAPS)), {
+      const mishaps = sampleOf(fc.constantFrom(...Object.keys(MISHAPS)), {
         seed,
         numRuns: 30,
         unbiased: true,

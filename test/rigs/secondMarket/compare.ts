@@ -1,9 +1,10 @@
 /** Compares the two markets, and reports each case for which their encoded results differ. */
 
 import * as dagCbor from "@ipld/dag-cbor";
-import * as fc from "fast-check";
+import type * as fc from "fast-check";
 import { equalBytes, toHex } from "../../../agent/core/bytes.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
+import { sampleOf } from "../../support/base/sampleOf.ts";
 import { claimsOfFirst, drawnClaims, lineOfClaims } from "./drawClaims.ts";
 import { type DrawnInterval, drawnInterval } from "./drawInterval.ts";
 import { type DrawnLate, drawnLate } from "./drawLate.ts";
@@ -45,9 +46,10 @@ export function tariffCases(count: number, seed: number): readonly Case[] {
 
 /** Draws the cases of `count` sellers, which are the same for the same count and seed. */
 export function claimCases(count: number, seed: number): readonly Case[] {
-  return fc
-    .sample(drawnClaims(), { numRuns: count, seed })
-    .map((drawn) => ({ line: lineOfClaims(drawn), first: claimsOfFirst(drawn) }));
+  return sampleOf(drawnClaims(), { numRuns: count, seed }).map((drawn) => ({
+    line: lineOfClaims(drawn),
+    first: claimsOfFirst(drawn),
+  }));
 }
 
 /**
@@ -92,8 +94,9 @@ function inEditions<Drawn>(
   );
   return [...new Set(editions)].flatMap((edition) => {
     const numRuns = editions.filter((one) => one === edition).length;
-    return fc
-      .sample(drawnIn(edition), { numRuns, seed: seed + edition })
-      .map((drawn) => ({ ...drawn, edition }));
+    return sampleOf(drawnIn(edition), { numRuns, seed: seed + edition }).map((drawn) => ({
+      ...drawn,
+      edition,
+    }));
   });
 }

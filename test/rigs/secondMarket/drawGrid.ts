@@ -2,7 +2,7 @@
  * Draws intervals with feed-in requests, offers, source restrictions, critical members, a split method and a target
  * mix.
  */
-import * as fc from "fast-check";
+
 import {
   byDevice,
   type Device,
@@ -17,6 +17,7 @@ import { NEWEST_PROTOCOL_VERSION, SINCE } from "../../../agent/core/membership/c
 import { FUELS } from "../../../agent/core/membership/meterRoles.ts";
 import { type Policy, SPLITS } from "../../../agent/core/membership/policy.ts";
 import { intervalIndex, type PricePerKwh, pricePerKwh, type Wh, wh } from "../../../agent/core/units.ts";
+import { sampleOf } from "../../support/base/sampleOf.ts";
 import { type Draw, drawFor } from "../sim/draw.ts";
 import { type DrawnInterval, drawnInterval } from "./drawInterval.ts";
 import { AREAS } from "./drawTerms.ts";
@@ -28,14 +29,12 @@ type Sized = Draw & { readonly energy: () => Wh; readonly price: () => PricePerK
 
 /** Draws `count` intervals, which are the same for the same count and seed. Every third uses protocol version 4. */
 export function drawGridIntervals(count: number, seed: number): readonly DrawnInterval[] {
-  return fc
-    .sample(drawnInterval(SINCE.grid), { numRuns: count, seed })
-    .map((drawn, index) =>
-      withGrid(
-        { ...drawn, edition: index % 3 === 0 ? SINCE.grid : NEWEST_PROTOCOL_VERSION },
-        sized(drawFor(seed, `grid ${index}`), drawn),
-      ),
-    );
+  return sampleOf(drawnInterval(SINCE.grid), { numRuns: count, seed }).map((drawn, index) =>
+    withGrid(
+      { ...drawn, edition: index % 3 === 0 ? SINCE.grid : NEWEST_PROTOCOL_VERSION },
+      sized(drawFor(seed, `grid ${index}`), drawn),
+    ),
+  );
 }
 
 function withGrid(drawn: DrawnInterval, draw: Sized): DrawnInterval {

@@ -1,11 +1,12 @@
 /** Draws intervals and late readings under tariffs, with replaced policies, dated prices and a mix by time. */
-import * as fc from "fast-check";
+
 import type { PublishedSeries } from "../../../agent/core/market/priceSeries.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { SINCE } from "../../../agent/core/membership/contracts.ts";
 import type { Policy } from "../../../agent/core/membership/policy.ts";
 import { type DailyMix, type PolicyTariff, SUPPLIER_PAYERS } from "../../../agent/core/membership/tariff.ts";
 import { intervalIndex, pricePerKwh } from "../../../agent/core/units.ts";
+import { sampleOf } from "../../support/base/sampleOf.ts";
 import { testMember } from "../../support/market/marketCases.ts";
 import { type Draw, drawFor } from "../sim/draw.ts";
 import { localMinuteOfWeek } from "../sim/tariffs/expectedTariff.ts";
@@ -18,7 +19,7 @@ const WEEK_MS = 7 * 86_400_000;
 
 /** Draws about `count` intervals, of which half use grid services. */
 export function drawTariffIntervals(count: number, seed: number): readonly DrawnInterval[] {
-  const plain = fc.sample(drawnInterval(SINCE.tariffs), { numRuns: Math.ceil(count / 2), seed });
+  const plain = sampleOf(drawnInterval(SINCE.tariffs), { numRuns: Math.ceil(count / 2), seed });
   return [...plain, ...drawGridIntervals(Math.ceil(count / 2), seed)].map((drawn, index) =>
     withTallies(withTariffs(drawn, drawFor(seed, `tariff ${index}`))),
   );
@@ -26,7 +27,7 @@ export function drawTariffIntervals(count: number, seed: number): readonly Drawn
 
 /** Draws `count` late readings, of which every second one has the prices of protocol version 6. */
 export function drawTariffLate(count: number, seed: number): readonly DrawnLate[] {
-  return fc.sample(drawnLate(SINCE.tariffs), { numRuns: count, seed }).map((drawn, index) => ({
+  return sampleOf(drawnLate(SINCE.tariffs), { numRuns: count, seed }).map((drawn, index) => ({
     ...withTariffs(drawn, drawFor(seed, `late tariff ${index}`)),
     edition: index % 2 === 0 ? SINCE.tariffs : SINCE.ratedLatePrice,
   }));

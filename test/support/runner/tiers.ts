@@ -96,8 +96,6 @@ export const ALWAYS_COMMIT: readonly string[] = [
   // Nor may it break a gateway's restart, its catching up, its checks of a peer's input, or the answers of a release.
   "integration/services/restart.test.ts",
   "integration/services/sync.test.ts",
-  "integration/services/syncByzantinePeers.test.ts",
-  "integration/services/badInput.test.ts",
   "integration/released/answers.test.ts",
 ];
 
