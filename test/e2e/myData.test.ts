@@ -73,7 +73,8 @@ test("shows who asks and who has read, and confirms, refuses and revokes", () =>
       await records.pass(5);
       const household = householdIn(directory, { street: async () => records.street.context });
       const browser = await Chromium.start();
-      await withPage({ directory, household }, async ({ url, ask }) => {
+      await withPage({ directory, household }, async ({ url, ask, founding }) => {
+        founding.join();
         const tab = await browser.open(url, PHONE);
         await choosePassword(tab, await household.files.newCode());
         await answer(tab, records);

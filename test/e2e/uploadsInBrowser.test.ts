@@ -15,7 +15,8 @@ test("names the recipient and the cost, and takes a consent only from the owner"
       const household = householdIn(directory, { street: async () => world.street.context });
       const consents = async () => (await world.uploads("dep1"))?.consents.map(({ recipient }) => recipient);
       const browser = await Chromium.start();
-      await withPage({ directory, household }, async ({ url, ask }) => {
+      await withPage({ directory, household }, async ({ url, ask, founding }) => {
+        founding.join();
         const tab = await browser.open(url, PHONE);
         await choosePassword(tab, await household.files.newCode());
         await tab.evaluate('location.hash = "#/data"');

@@ -7,6 +7,7 @@ import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { readShortCode } from "../../../agent/core/membership/shortCode.ts";
 import type { Founding, FoundingState, Neighbour } from "../../../agent/ports/founding.ts";
+import { testMember } from "../market/marketCases.ts";
 
 /** A neighbour and the setup code that its web UI shows. */
 export type FakeHome = Neighbour & { readonly code: string };
@@ -21,6 +22,12 @@ export class FakeFounding implements Founding {
 
   constructor(dataDirectory: string) {
     this.#dataDirectory = dataDirectory;
+  }
+
+  /** Puts the gateway into a street, as the sheet of a first password requires. */
+  join(): void {
+    const own = { name: "haus1", member: testMember(1), code: "3RWD-8HTN" };
+    this.place = { kind: "member", ...own, microgridId: "street", members: [] };
   }
 
   async own(): Promise<FoundingState> {
