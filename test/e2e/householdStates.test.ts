@@ -271,7 +271,7 @@ test("a German owner sees the neighbours in the picture, whole names, bills, and
       tab,
       "Nicht erreichbar: Oak 3 und Oak 1 Sonnenhaus.",
       "Betroffen: Verbrauchszähler.",
-      "keine Sicherung bekannt",
+      "noch keinen eigenen Sicherungscode",
       "Die Gemeinschaft hat keinen Ersatzschlüssel",
     );
     assert.equal(await all(".parts .bad h2", "innerText"), [

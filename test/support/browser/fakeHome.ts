@@ -77,8 +77,7 @@ export async function withFakeHome(browser: Chromium, home: FakeHome): Promise<T
       },
     });
     await household.files.choose({ isOpen: true });
-    await withPage({ directory, household }, async ({ url, founding }) => {
-      founding.join();
+    await withPage({ directory, household }, async ({ url }) => {
       await tab.go(url);
       if (home.isOwner) await setPassword(tab, await household.files.firstCode());
       await home.act(tab, (status) => told.push(status));
