@@ -28,7 +28,7 @@ export type ShortRunTest = {
 
 const TESTS = resolve(import.meta.dirname, "../../..");
 const ENTRY = join(TESTS, "rigs/main.ts");
-const TSX_CACHE = `tsx-${process.getuid?.()}`;
+const TSX_FOLDERS = [`tsx-${process.getuid?.()}`, `tsx-cache-${process.getuid?.()}`];
 
 /** Registers and runs these tests. The rigs are bundled, because loading one through tsx costs up to 3 s of CPU. */
 export function testShortRuns(tests: readonly ShortRunTest[]): void {
@@ -51,12 +51,14 @@ async function check(test: ShortRunTest, bundle: TestBundle, directory: string):
   const files = join(directory, "files");
   const scratch = join(directory, "tmp");
   await Promise.all(
-    [files, scratch, join(tmpdir(), TSX_CACHE)].map((path) => mkdir(path, { recursive: true })),
+    [files, scratch, ...TSX_FOLDERS.map((name) => join(tmpdir(), name))].map((path) =>
+      mkdir(path, { recursive: true }),
+    ),
   );
   // PostgreSQL runs as another user, who must be able to reach its files.
   await chmod(directory, 0o711);
   // Some rigs start children through tsx, which would otherwise begin with an empty cache.
-  await symlink(join(tmpdir(), TSX_CACHE), join(scratch, TSX_CACHE));
+  for (const name of TSX_FOLDERS) await symlink(join(tmpdir(), name), join(scratch, name));
   await test.prepare?.(files);
   const { short } = rowOf(test.rig);
   const own = short.kind === "run" ? short.args.map((arg) => arg.replace(/^TMP/, files)) : ["--help"];
@@ -67,7 +69,7 @@ async function check(test: ShortRunTest, bundle: TestBundle, directory: string):
   assert.is(code, 0, transcript);
   for (const pattern of test.prints)
     assert.match(stdout, pattern, `${pattern} is missing from ${transcript}`);
-  assert.equal(await readdir(scratch), [TSX_CACHE], `${test.rig} left temporary files behind`);
+  assert.equal((await readdir(scratch)).sort(), TSX_FOLDERS, `${test.rig} left temporary files behind`);
 }
 
 function runNode(args: readonly string[], scratch: string) {
