@@ -8,6 +8,7 @@ import type { ByteChannel, ChannelListener } from "./byteChannel.ts";
 import { useMainThread } from "./mainThreadIo.ts";
 import { applyRs485Mode, type Rs485Mode } from "./rs485.ts";
 import type { LineSettings } from "./timing.ts";
+import { wakeAfterPolls } from "./wakeAfterPolls.ts";
 
 /**
  * How often to check for an unplugged adapter. serialport treats the empty read from such an adapter as a
@@ -52,6 +53,7 @@ export class SerialChannel implements ByteChannel {
     );
 
     if (this.#serial.port !== undefined && "poller" in this.#serial.port) useMainThread(this.#serial.port);
+    wakeAfterPolls(this.#serial);
     this.#listener = listener;
     this.#watch();
   }

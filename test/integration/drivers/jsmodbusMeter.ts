@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { client, server } from "jsmodbus";
 import { SerialPort } from "serialport";
+import { wakeAfterPolls } from "../../../drivers/modbus/wakeAfterPolls.ts";
 import { openTtyPair } from "../../support/devices/ttyPair.ts";
 
 const HANG_LIMIT_MS = 120_000;
@@ -39,6 +40,7 @@ export type JsmodbusMeter = {
 export async function startSerialJsmodbus(): Promise<JsmodbusMeter> {
   const ttys = await openTtyPair();
   const port = new SerialPort({ path: ttys.far, baudRate: BAUD_RATE });
+  port.on("open", () => wakeAfterPolls(port));
   await once(port, "open");
   new server.RTU(port, { input: registers() });
   const stop = async (): Promise<void> => {
@@ -71,6 +73,7 @@ export async function readByJsmodbus(
 ): Promise<readonly number[]> {
   const { unitId, address, count } = options;
   const port = new SerialPort({ path: device, baudRate: BAUD_RATE });
+  port.on("open", () => wakeAfterPolls(port));
   const modbus = new client.RTU(port, unitId, HANG_LIMIT_MS);
   await once(port, "open");
   try {

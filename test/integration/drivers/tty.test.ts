@@ -8,6 +8,7 @@ import { open } from "node:fs/promises";
 import { SerialPort } from "serialport";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { wakeAfterPolls } from "../../../drivers/modbus/wakeAfterPolls.ts";
 import { SimulatedTty } from "../../../drivers/simulator/simulatedTty.ts";
 
 const ALL_BYTES = Uint8Array.from({ length: 256 }, (_, value) => value);
@@ -28,6 +29,7 @@ test("serialport passes every byte to the device and back", async () => {
     tty.write(bytes);
   });
   const port = new SerialPort({ path: tty.path, baudRate: 9600 });
+  port.on("open", () => wakeAfterPolls(port));
   await once(port, "open");
   const sent = Buffer.from([...ALL_BYTES, ...CONTROL_BYTES]);
   let returned = Buffer.alloc(0);
@@ -60,6 +62,7 @@ test("a client that sets nothing gets no translated byte and no echo", async () 
 test("an unplugged device disappears for its client, and its path is removed", async () => {
   const tty = await SimulatedTty.open(() => {});
   const port = new SerialPort({ path: tty.path, baudRate: 9600 });
+  port.on("open", () => wakeAfterPolls(port));
   await once(port, "open");
   // serialport notices only while it reads.
   port.resume();

@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { SerialPort } from "serialport";
+import { wakeAfterPolls } from "../../../drivers/modbus/wakeAfterPolls.ts";
 
 /** A running serial server. */
 export interface LineOverTcp {
@@ -23,6 +24,7 @@ export interface LineOverTcp {
 /** Starts a server for the serial device, and waits until it listens. */
 export async function startLineOverTcp(device: string, host = "127.0.0.1"): Promise<LineOverTcp> {
   const serial = new SerialPort({ path: device, baudRate: 9600 });
+  serial.on("open", () => wakeAfterPolls(serial));
   await once(serial, "open");
   const sockets = new Set<Socket>();
   let isSwallowing = false;
