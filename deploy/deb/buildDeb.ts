@@ -38,6 +38,8 @@ export type DebRequest = PackageRequest & {
   readonly trust?: readonly KeyObject[];
   /** The update URL that the package gives a gateway, or `none`. By default the gateway keeps its own. */
   readonly updateUrl?: string | undefined;
+  /** The address for health reports, with its login. By default the gateway sends none. */
+  readonly reportsUrl?: string | undefined;
 };
 
 /**
@@ -65,6 +67,7 @@ export function buildDeb(request: DebRequest): Promise<BuiltDeb> {
     await putManuals(tree, join(ROOT, "dist/edso.js"), join(scratch, "man"));
     for (const key of request.trust ?? []) await tree.put(`${PACKAGED_KEYS}/${keyId(key)}.pub`, pemOf(key));
     if (request.updateUrl !== undefined) await tree.put(`${HOME}/update-url`, `${request.updateUrl}\n`);
+    if (request.reportsUrl !== undefined) await tree.put(`${HOME}/reports-url`, `${request.reportsUrl}\n`);
     for (const { from, to, mode } of systemFiles(ROOT))
       await tree.put(to, sourceText(join(ROOT, from)), mode);
     const described = [...native, ...(await packagesInRootPrograms(ROOT))];

@@ -15,6 +15,7 @@ import { isSameBuild } from "./acceptance.ts";
 import { type BuildRecord, DEFAULT_FOLDER, RECORD, VERSION } from "./installerFolder.ts";
 import { refuseKeptOptions } from "./keptOptions.ts";
 import { keyFiles, publicKeys } from "./keys.ts";
+import { shownReportsUrl } from "./reportsUrl.ts";
 import { carriedUrl } from "./updateUrl.ts";
 
 /** Matches the temporary files that an interrupted write leaves in the folder. One may be a copy of a key. */
@@ -63,7 +64,8 @@ export async function buildInFolder(folder: string, version: string, record: Bui
   console.log(`Building edso ${version} for the Raspberry Pi. This takes a minute or two.`);
   await bundlePrograms();
   const request = { architecture: "arm64", compression: "gzip", epochSeconds, version, trust } as const;
-  const { path, bytes, sha256 } = await buildDeb({ ...request, updateUrl: carriedUrl(record), out: folder });
+  const addresses = { updateUrl: carriedUrl(record), reportsUrl: record.reportsUrl };
+  const { path, bytes, sha256 } = await buildDeb({ ...request, ...addresses, out: folder });
   const build = { version, bytes, sha256, keyIds: trust.map(keyId) };
   const builds = [...record.builds.filter((earlier) => !isSameBuild(earlier, build)), build];
   await replaceDurably(join(folder, RECORD), `${JSON.stringify({ ...record, builds }, null, 2)}\n`);
@@ -72,6 +74,7 @@ export async function buildInFolder(folder: string, version: string, record: Bui
   update key   ${build.keyIds[0]}
   reserve key  ${build.keyIds[1]}
   update URL   ${record.updateUrl ?? "none"}
+  reports      ${shownReportsUrl(record)}
 `);
   return path;
 }
@@ -91,7 +94,7 @@ its passphrase if the update key is lost. Either key gives root on every gateway
 function flagsOf(usage: string, names: readonly string[]): Flags {
   const options = Object.fromEntries(names.map((name) => [name, { type: "string" } as const]));
   try {
-    refuseKeptOptions(["folder", "url", "key-file"]);
+    refuseKeptOptions(["folder", "url", "reports", "key-file"]);
     return parseArgs({ options }).values;
   } catch (error) {
     throw usageError(error, usage);

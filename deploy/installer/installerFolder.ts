@@ -30,6 +30,8 @@ export type BuildRecord = {
   readonly updateUrl: string | null;
   /** The URLs of earlier builds, which gateways may still check. */
   readonly formerUrls?: readonly string[];
+  /** The address for health reports, with its login. */
+  readonly reportsUrl?: string;
   /** The latest build is the last. Gateways may still run any of the others. */
   readonly builds: readonly Build[];
 };
@@ -72,8 +74,8 @@ export function readRecord(folder: string): BuildRecord {
     const text = textIfAny(path);
     if (text === undefined) return { updateUrl: null, builds: [] };
     const record: BuildRecord = JSON.parse(text);
-    const { updateUrl, formerUrls = [], builds } = record;
-    const urls = updateUrl === null ? formerUrls : [updateUrl, ...formerUrls];
+    const { updateUrl, reportsUrl = "", formerUrls = [], builds } = record;
+    const urls = [...(updateUrl === null ? [] : [updateUrl]), reportsUrl, ...formerUrls];
     if (urls.every((url) => typeof url === "string") && builds.every(isBuild)) return record;
     throw new Error("it is not a list of builds");
   } catch (error) {

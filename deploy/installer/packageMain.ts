@@ -8,14 +8,15 @@ import { buildInFolder, printKeyAdvice, runInFolder, validVersion } from "./inst
 import { readRecord } from "./installerFolder.ts";
 import { absentKeys, completeKeys } from "./keys.ts";
 import { ownSource } from "./passphrase.ts";
+import { withReportsUrl } from "./reportsUrl.ts";
 import { withUpdateUrl } from "./updateUrl.ts";
 
-const USAGE = "npm run package -- [--folder DIR] [--url URL|none]";
+const USAGE = "npm run package -- [--folder DIR] [--url URL|none] [--reports URL|none]";
 
-await runInFolder(USAGE, ["url"], async (folder, { url }) => {
+await runInFolder(USAGE, ["url", "reports"], async (folder, { url, reports }) => {
   const version = validVersion(manifest.version, USAGE);
   const earlier = readRecord(folder);
-  const record = withUpdateUrl(earlier, url, USAGE);
+  const record = withReportsUrl(withUpdateUrl(earlier, url, USAGE), reports, USAGE);
   const [absent] = absentKeys(folder);
   // Only a signed update can give a new key to the gateways that exist.
   if (absent !== undefined && record.builds.length > 0) {
@@ -29,9 +30,10 @@ await runInFolder(USAGE, ["url"], async (folder, { url }) => {
   await buildInFolder(folder, version, record);
   const warning = olderWarning(version, record.builds);
   if (warning !== null) console.error(warning);
-  if (earlier.builds.length > 0 && record.updateUrl !== earlier.updateUrl)
+  const isChanged = record.updateUrl !== earlier.updateUrl || record.reportsUrl !== earlier.reportsUrl;
+  if (earlier.builds.length > 0 && isChanged)
     console.log(
-      "Existing gateways keep their update URL until they install a newer version from\n`npm run sign`.\n",
+      "Existing gateways keep their addresses until they install a newer version from\n`npm run sign`.\n",
     );
   if (record.updateUrl !== null)
     console.log(

@@ -12,14 +12,16 @@ import { buildInFolder, printKeyAdvice, runInFolder, validVersion } from "./inst
 import { noPackage, readRecord } from "./installerFolder.ts";
 import { completeKeys, keyFiles, openKey, publicKeys } from "./keys.ts";
 import { ownSource, passphraseOf } from "./passphrase.ts";
+import { withReportsUrl } from "./reportsUrl.ts";
 import { publishingAdvice, withUpdateUrl } from "./updateUrl.ts";
 
-const USAGE = "npm run sign -- [--folder DIR] [--key-file FILE] [--version VERSION] [--url URL|none]";
+const USAGE =
+  "npm run sign -- [--folder DIR] [--key-file FILE] [--version VERSION] [--url URL|none] [--reports URL|none]";
 
-await runInFolder(USAGE, ["key-file", "version", "url"], async (folder, flags) => {
+await runInFolder(USAGE, ["key-file", "version", "url", "reports"], async (folder, flags) => {
   const version = validVersion(flags.version ?? manifest.version, USAGE);
   requireOwnRelease(version, manifest.version, USAGE);
-  const record = withUpdateUrl(readRecord(folder), flags.url, USAGE);
+  const record = withReportsUrl(withUpdateUrl(readRecord(folder), flags.url, USAGE), flags.reports, USAGE);
   const isChosen = flags["key-file"] !== undefined;
   if (record.builds.length === 0 && !isChosen) throw noPackage(folder);
   const path = flags["key-file"] ?? updateKeyIn(folder);

@@ -30,6 +30,7 @@ const ROOT = resolve(import.meta.dirname, "../../..");
 const PASSPHRASE = "teapot violin harbour moss";
 const UPDATE_URL = "https://updates.test/edso_arm64.edso-update";
 const MOVED_URL = "https://moved.test/edso_arm64.edso-update";
+const REPORTS_URL = "https://gateways:write-only@fleet.test/api/v1/write";
 const NEWER = `${manifest.version}.1`;
 
 const home = mkdtempSync(join(tmpdir(), "edso-installer-test-"));
@@ -62,8 +63,9 @@ async function assertCardPackage(version: string, url = UPDATE_URL): Promise<voi
   assert.equal([card.version, card.updateUrl, card.keyIds], [version, url, keysInFolder().map(keyId)]);
   const fields = await runTool("dpkg-deb", ["--field", card.path, "Version", "Architecture"]);
   assert.is(fields, `Version: ${version}\nArchitecture: arm64\n`);
-  const carried = 'dpkg-deb --fsys-tarfile "$0" | tar --extract --to-stdout ./usr/lib/edso/update-url';
-  assert.is(await runTool("sh", ["-c", carried, card.path]), `${url}\n`);
+  const carried = 'dpkg-deb --fsys-tarfile "$0" | tar --extract --to-stdout ./usr/lib/edso/$1';
+  assert.is(await runTool("sh", ["-c", carried, card.path, "update-url"]), `${url}\n`);
+  assert.is(await runTool("sh", ["-c", carried, card.path, "reports-url"]), `${REPORTS_URL}\n`);
   const listed = await runTool("dpkg-deb", ["--contents", card.path]);
   assert.equal(listed.match(new RegExp(`(?<=${PACKAGED_KEYS}/)\\w+(?=\\.pub)`, "g")), card.keyIds.toSorted());
 }
@@ -87,8 +89,9 @@ test("refuse bad input before they create anything", () => {
 test("the first build creates both keys and a package that trusts them", async () => {
   mkdirSync(folder);
   writeFileSync(join(folder, "reserve-key.pem.123-1.new"), "from an interrupted run");
-  const { status, stdout, stderr } = npm("package", ["--url", UPDATE_URL]);
+  const { status, stdout, stderr } = npm("package", ["--url", UPDATE_URL, "--reports", REPORTS_URL]);
   assert.is(status, 0, stderr);
+  assert.not.match(stdout, "write-only");
   assert.match(stdout, `Move ${join(folder, "reserve-key.pem")}`);
   assert.not(readdirSync(folder).some((name) => name.endsWith(".new")));
   await assertCardPackage(manifest.version);
