@@ -5,9 +5,10 @@
  * @source docs/reference/access.md, "The installer's access"
  */
 
-import { existsSync, mkdirSync, rmSync, statSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { syncDirectory } from "../../agent/files/durableFile.ts";
+import { readCardText, savedNames } from "../bootPartition/cardText.ts";
 import { eraseFile } from "../bootPartition/eraseFile.ts";
 import { textIfAny, writeWhole } from "../bootPartition/smallFiles.ts";
 import { sshKeys } from "../bootPartition/values.ts";
@@ -25,8 +26,11 @@ const USER_DATA_NOTE = [
 ].join("\r\n");
 const NEW_KEY = "ssh-key.pub";
 const NEW_KEY_RESULT = "ssh-key.txt";
+/** Matches a line of an earlier result. Notepad can save a key under the result's name, or below such a line. */
+const RESULT_LINE = /^(The|No) key from .*$/gm;
 /** This holds more keys than {@link sshKeys} accepts. */
 const MAX_KEY_FILE_BYTES = 65_536;
+const EMPTY = "the file is empty";
 const PUBLIC_MODE = 0o644;
 
 /** Turns cloud-init off, and erases the settings that it has applied. `root` is the folder that stands for `/`. */
@@ -40,13 +44,28 @@ export async function retireCloudInit(root: string): Promise<void> {
 
 /** Lets the keys in `ssh-key.pub` log in as root, and writes the result beside that file. */
 export async function takeSshKey(root: string, nowMs: number): Promise<void> {
-  const path = join(root, BOOT, NEW_KEY);
-  if (!existsSync(path)) return;
+  const folder = join(root, BOOT);
+  const results: string[] = [];
+  for (const name of savedNames(folder, NEW_KEY)) {
+    const keys = readKeys(join(folder, name));
+    if (keys === EMPTY && name.toLowerCase() === NEW_KEY_RESULT) continue;
 
-  const report = (text: string) => writeWhole(join(root, BOOT, NEW_KEY_RESULT), `${text}\r\n`, PUBLIC_MODE);
-  const keys = readKeys(path);
-  if (typeof keys === "string") return report(`No key from ${NEW_KEY} was added, because ${keys}.`);
+    if (typeof keys === "string") {
+      results.push(`No key from ${name} was added, because ${keys}.\r\n`);
+      continue;
+    }
+    await admit(root, keys, nowMs);
+    results.push(`The key from ${name} was added. Log in with it as root.\r\n`);
 
+    // If the file stayed, the next start would undo the household's removal of this key.
+    rmSync(join(folder, name));
+    await syncDirectory(folder);
+  }
+
+  if (results.length > 0) await writeWhole(join(folder, NEW_KEY_RESULT), results.join(""), PUBLIC_MODE);
+}
+
+async function admit(root: string, keys: readonly string[], nowMs: number): Promise<void> {
   await authorise(root, keys);
 
   // A household that has lost its password and its recovery code cannot open support in the browser.
@@ -54,11 +73,6 @@ export async function takeSshKey(root: string, nowMs: number): Promise<void> {
     await storeLoginTimes(root, "open", nowMs);
     controlUnit(root, "restart", SUPPORT_TIMER);
   }
-  await report(`The key from ${NEW_KEY} was added. Log in with it as root.`);
-
-  // If the file stayed, the next start would undo the household's removal of this key.
-  rmSync(path);
-  await syncDirectory(join(root, BOOT));
 }
 
 /** Returns the keys, or why the file is refused. */
@@ -67,11 +81,11 @@ function readKeys(path: string): readonly string[] | string {
   if (!found.isFile() || found.size > MAX_KEY_FILE_BYTES) return "it is not a file with a public key";
 
   const keys: string[] = [];
-  for (const key of sshKeys(textIfAny(path) ?? "")) {
+  for (const key of sshKeys(readCardText(readFileSync(path)).replace(RESULT_LINE, ""))) {
     if (!("value" in key)) return `${key.fault.why}; ${key.fault.next}`;
     keys.push(key.value);
   }
-  return keys.length === 0 ? "the file is empty" : keys;
+  return keys.length === 0 ? EMPTY : keys;
 }
 
 /** The key is root's, because a removed account has no password left for sudo. */

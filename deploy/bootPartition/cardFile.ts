@@ -1,14 +1,10 @@
 /** Finds edso.toml on the boot partition, even if the PC that saved it has changed its name. */
-import { closeSync, openSync, readdirSync, readSync } from "node:fs";
+import { closeSync, openSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { MAX_CARD_BYTES } from "./cardSettings.ts";
-import { readCardText } from "./cardText.ts";
+import { readCardText, savedNames } from "./cardText.ts";
 import { readEntries } from "./entries.ts";
 import type { Refusal } from "./refusal.ts";
-
-/** Windows hides file extensions, and editors append their own. */
-const NAMES = /^edso(\.toml)?(\.txt|\.toml)?$/i;
-const USUAL = "edso.toml";
 
 /** The settings file that is used, and the names of other files that also contain settings. */
 export type CardFile = {
@@ -25,9 +21,7 @@ export type CardFile = {
  * @param folder the mount point of the boot partition
  */
 export function findCardFile(folder: string): CardFile | undefined {
-  const names = readdirSync(folder)
-    .filter((name) => NAMES.test(name) && name.includes("."))
-    .sort((one, other) => Number(other.toLowerCase() === USUAL) - Number(one.toLowerCase() === USUAL));
+  const names = savedNames(folder, "edso.toml");
   const files = names.map((name) => ({ name, ...boundedText(join(folder, name)) }));
   const filled = files.filter(({ text }) => hasSettings(text));
   const [chosen = files[0], ...others] = filled;

@@ -266,6 +266,33 @@ test("a start turns cloud-init off and erases the hash in place, and reports a k
     assert.is(read("root/.ssh/authorized_keys"), before);
   }));
 
+test("a start takes a key under the names and in the encodings that Windows gives it", () =>
+  withCard(async ({ root, read, start }) => {
+    const encodings = {
+      "ssh-key.pub.txt": "utf8",
+      "SSH-KEY.pub.pub": "utf16le",
+      "ssh-key.txt": "utf8",
+    } as const;
+    const keys = Object.entries(encodings).map(([name, encoding]) => {
+      const { line } = newSshKey(root, name);
+      fs.writeFileSync(join(root, "boot/firmware", name), `\uFEFF${line}\r\n`, encoding);
+      return line;
+    });
+    start();
+    start();
+
+    assert.equal(read("root/.ssh/authorized_keys").trim().split("\n").slice(1), keys);
+    assert.equal(
+      fs.readdirSync(join(root, "boot/firmware")).filter((name) => /^ssh-key/i.test(name)),
+      ["ssh-key.txt"],
+    );
+    assert.equal(
+      read("boot/firmware/ssh-key.txt").match(/(?<=^The key from )\S+/gm),
+      Object.keys(encodings),
+      "the second start keeps the result",
+    );
+  }));
+
 test("a key that an account cannot delete does not keep that account open", () =>
   withCard(async ({ root, ask, read }) => {
     // The folder belongs to root if the installer has made it with sudo.
