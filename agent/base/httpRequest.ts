@@ -8,7 +8,7 @@ import type { RequestOptions } from "node:https";
 /** The default method is POST for a request with a body, and GET otherwise. `hostname` and `port` replace the URL's. */
 export type HttpRequest = Pick<
   RequestOptions,
-  "ca" | "hostname" | "method" | "port" | "rejectUnauthorized" | "signal"
+  "agent" | "ca" | "hostname" | "method" | "port" | "rejectUnauthorized" | "signal"
 > & {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | Uint8Array | undefined;
@@ -25,7 +25,7 @@ export async function sendRequest(
   const { request } = url.startsWith("https:") ? await import("node:https") : await import("node:http");
   const method = body === undefined ? "GET" : "POST";
   return new Promise((resolve, reject) => {
-    request(url, { method, ...options, headers: { ...headers, "user-agent": "edso" }, agent: false }, resolve)
+    request(url, { method, agent: false, ...options, headers: { ...headers, "user-agent": "edso" } }, resolve)
       .on("error", reject)
       .end(body);
   });

@@ -69,6 +69,10 @@ const DIAGNOSE: Rows = {
     summary: "show each home's link, last reading, clock and vote",
     load: async (base) => (await import("./field/peers.ts")).peersCommand(base),
   },
+  fleet: {
+    summary: "list the gateways that report to your Prometheus",
+    load: async (base) => (await import("./field/fleet.ts")).fleetCommand(base),
+  },
   logs: {
     summary: "show the logs of the edso services",
     isMain: true,

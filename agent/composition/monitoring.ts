@@ -4,6 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import type { CountedBlocks } from "../adapters/homeAssistant/moneyCounter.ts";
 import type { GatewayMetrics } from "../adapters/metrics/gatewayMetrics.ts";
 import { keepHealthFile } from "../adapters/systemd/healthFile.ts";
+import { reportsUrl } from "../adapters/systemd/reportsUrl.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { MQTT_SENSORS_FILE } from "../config/stored/seriesFiles.ts";
 import { intervalStartMs } from "../core/metering/interval.ts";
@@ -30,16 +31,25 @@ export async function openMetrics(): Promise<GatewayMetrics> {
   return (await import("../adapters/metrics/gatewayMetrics.ts")).gatewayMetrics();
 }
 
-/** Starts the metrics and the health file, and returns the function that renders `/metrics`. */
-export function startMonitoring(watched: Watched, closers: Closers): Expose {
+/** Starts the metrics, the health file and the health reports, and returns the function that renders `/metrics`. */
+export async function startMonitoring(
+  { dataDirectory }: Config,
+  watched: Watched,
+  closers: Closers,
+): Promise<Expose> {
   const stopNoting = noteCommits(watched);
   closers.push(async () => stopNoting());
-  // systemd sets this variable for the service. A gateway that is started by hand has no status.txt.
+
+  // systemd sets this variable for the service. A gateway that is started by hand has no status.txt, and sends no reports.
   const { RUNTIME_DIRECTORY: directory } = process.env;
   const stopWriting = directory
     ? keepHealthFile(resolve(directory, "health.json"), watched.agent.view, watched)
     : null;
   closers.push(async () => stopWriting?.());
+
+  const url = directory ? await reportsUrl() : null;
+  if (url !== null) (await import("./reports.ts")).startReports({ url, dataDirectory }, watched, closers);
+
   return async (accept) => watched.metrics.expose(await watched.agent.view.status(), accept);
 }
 

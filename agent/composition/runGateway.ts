@@ -184,7 +184,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   closers.push(agent.stop, startTotals(config.dataDirectory, agent, { ...shared, ...disk }));
   await adoptWaiting(config.dataDirectory, agent, await storedAdmissions(config), logger);
   const joining = await startInvitationService(config, agent, { ...shared, ...network }, closers);
-  const expose = startMonitoring({ agent, metrics, ...shared }, closers);
+  const expose = await startMonitoring(config, { agent, metrics, ...shared }, closers);
   await followSettings(config, { agent, metrics, ...shared, ...start }, closers);
   await serveApi(config, lines, { view: agent.view, expose, joining, clock, logger }, closers);
   closers.push(startSummaries(start.settings.file, agent, shared));

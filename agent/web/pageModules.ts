@@ -40,6 +40,8 @@ export type PageModules = {
   readonly updates: RequestedUpdates;
   readonly wifi: Wifi;
   readonly remoteAccess: RemoteAccess;
+  /** Returns the server that gets the installer's health reports, or null if there is none. */
+  reportsHost(): Promise<string | null>;
   readonly outbound: Outbound;
   readonly dataDirectory: string;
   readonly hostname: string;

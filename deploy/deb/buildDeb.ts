@@ -2,6 +2,7 @@
 import type { KeyObject } from "node:crypto";
 import { readdir, readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { REPORTS_URL_FILE } from "../../agent/adapters/systemd/reportsUrl.ts";
 import { PACKAGED_KEYS } from "../../agent/adapters/systemd/updateKeyFiles.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { DeployError } from "../deployError.ts";
@@ -67,7 +68,7 @@ export function buildDeb(request: DebRequest): Promise<BuiltDeb> {
     await putManuals(tree, join(ROOT, "dist/edso.js"), join(scratch, "man"));
     for (const key of request.trust ?? []) await tree.put(`${PACKAGED_KEYS}/${keyId(key)}.pub`, pemOf(key));
     if (request.updateUrl !== undefined) await tree.put(`${HOME}/update-url`, `${request.updateUrl}\n`);
-    if (request.reportsUrl !== undefined) await tree.put(`${HOME}/reports-url`, `${request.reportsUrl}\n`);
+    if (request.reportsUrl !== undefined) await tree.put(REPORTS_URL_FILE, `${request.reportsUrl}\n`);
     for (const { from, to, mode } of systemFiles(ROOT))
       await tree.put(to, sourceText(join(ROOT, from)), mode);
     const described = [...native, ...(await packagesInRootPrograms(ROOT))];

@@ -1,6 +1,6 @@
-# Alert rules for gateways that Prometheus scrapes as the job "edso". The durations assume 15-minute intervals.
 # The agent decides what a fault is. These rules only decide how long a fault may last.
 groups:
+  # These rules are for gateways that Prometheus scrapes as the job "edso". The durations assume 15-minute intervals.
   - name: edso
     rules:
       - alert: EdsoGatewayDown
@@ -89,3 +89,61 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has the fault {{ $labels.code }}"
           runbook: "edso status; edso codes {{ $labels.code }}"
+
+  # These rules are for gateways that push health reports. They raise one alert for one event.
+  - name: edso-reports
+    rules:
+      - record: edso:gateway_reported_seconds
+        expr: max by (instance, street) (last_over_time(edso_report_timestamp_seconds[14d]))
+      - record: edso:street_reported_seconds
+        expr: max by (street) (edso:gateway_reported_seconds)
+      # A fault is current if the gateway's newest report has it.
+      - record: edso:fault_reported_seconds
+        expr: last_over_time(edso_report_fault_timestamp_seconds[12m]) >= on (instance, street) group_left edso:gateway_reported_seconds
+
+      # Gateways report every five minutes. Those whose last reports are less than six minutes apart fell silent
+      # together, so only their street, or the whole fleet, gets an alert.
+      - alert: EdsoGatewaySilent
+        expr: time() - edso:gateway_reported_seconds > 720 and on (instance, street) edso:street_reported_seconds - on (street) group_right edso:gateway_reported_seconds > 360
+        for: 4m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.instance }} in {{ $labels.street }} has not reported for {{ $value | humanizeDuration }}"
+          runbook: "edso fleet; ask the household about its power, its internet and the reports under My data"
+      - alert: EdsoStreetSilent
+        expr: time() - edso:street_reported_seconds > 720 and scalar(max(edso:street_reported_seconds)) - edso:street_reported_seconds > 360
+        for: 4m
+        labels: { severity: critical }
+        annotations:
+          summary: "No gateway in {{ $labels.street }} has reported for {{ $value | humanizeDuration }}"
+          runbook: "edso fleet; ask a household about the street's power and internet"
+      - alert: EdsoFleetSilent
+        expr: time() - max(edso:street_reported_seconds) > 720
+        for: 4m
+        labels: { severity: critical }
+        annotations:
+          summary: "No gateway at all has reported for {{ $value | humanizeDuration }}"
+          runbook: "edso fleet; check the proxy, its certificate and the gateways' login"
+
+      # A neighbour's fault has its own alert, and every gateway reports the faults of its street.
+      - alert: EdsoGatewayFault
+        expr: count by (instance, street) (edso:fault_reported_seconds{part!~"neighbours|prices", code!="LEDGER_STANDS"})
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: '{{ $labels.instance }} in {{ $labels.street }} reports{{ range printf "count by (code) (edso:fault_reported_seconds{instance=%q, street=%q})" $labels.instance $labels.street | query | sortByLabel "code" }} {{ .Labels.code }}{{ end }}'
+          runbook: "edso fleet; edso codes CODE"
+      - alert: EdsoStreetStands
+        expr: count by (street) (edso:fault_reported_seconds{code="LEDGER_STANDS"})
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $value }} gateways in {{ $labels.street }} are not settling intervals"
+          runbook: "edso fleet; edso codes LEDGER_STANDS"
+      - alert: EdsoStreetPrices
+        expr: count by (street, code) (edso:fault_reported_seconds{part="prices"})
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.street }} has the fault {{ $labels.code }}"
+          runbook: "edso codes {{ $labels.code }}"

@@ -97,33 +97,39 @@ if (hasPrograms("the installer's access in the browser", "chromium"))
       };
       const household = householdIn(directory, { isInStreet: () => true });
       const browser = await Chromium.start();
-      await withPage({ directory, household, remoteAccess }, async ({ url }) => {
-        const installer = await browser.open(`${url}/#code=${OWN_CODE}`, PHONE);
-        await installer.press("Sign out");
-        await installer.sees("Enter the gateway’s setup code");
+      await withPage(
+        { directory, household, remoteAccess, reportsHost: async () => "fleet.test" },
+        async ({ url }) => {
+          const installer = await browser.open(`${url}/#code=${OWN_CODE}`, PHONE);
+          await installer.press("Sign out");
+          await installer.sees("Enter the gateway’s setup code");
 
-        const phone = await browser.open(`${url}/#/start/${await ownerCommand(directory, "code")}`, PHONE);
-        await appendFile(join(directory, "edso.yaml"), 'mqtt: { url: "mqtt://broker.example" }\n');
-        await phone.does(["Password", PASSWORD], ["Confirm password", PASSWORD], "Set password");
-        await phone.sees("Choose when your installer may log in.");
-        assert.equal(await pageFlaws(phone), []);
-        await phone.does("Only while I have opened support", "Set password");
-        await keptCode(phone);
-        await phone.go(`${url}/#/data`);
-        for (const text of ["The logins work until", "Nobody can log in now."]) {
-          await phone.press("Open support for a day");
-          await phone.sees(text);
-        }
-        for (const text of ["broker.example", "<b>laptop</b>", "0123456789abcdef"]) await phone.sees(text);
-        await phone.press("Let the setup code read my meters for a day");
-        await phone.sees("meter readings until");
+          const phone = await browser.open(`${url}/#/start/${await ownerCommand(directory, "code")}`, PHONE);
+          await appendFile(join(directory, "edso.yaml"), 'mqtt: { url: "mqtt://broker.example" }\n');
+          await phone.does(["Password", PASSWORD], ["Confirm password", PASSWORD], "Set password");
+          await phone.sees("Choose when your installer may log in.");
+          assert.equal(await pageFlaws(phone), []);
+          await phone.does("Only while I have opened support", "Set password");
+          await keptCode(phone);
+          await phone.go(`${url}/#/data`);
+          for (const text of ["The logins work until", "Nobody can log in now."]) {
+            await phone.press("Open support for a day");
+            await phone.sees(text);
+          }
+          for (const text of ["broker.example", "<b>laptop</b>", "0123456789abcdef"]) await phone.sees(text);
+          await phone.sees("gets a health report every five minutes");
+          await phone.press("Send health reports to my installer");
+          await phone.waitsFor(`!document.body.innerText.includes("gets a health report")`);
+          await phone.press("Let the setup code read my meters for a day");
+          await phone.sees("meter readings until");
 
-        await phone.press("Remove the installer’s access");
-        await phone.sees("edso gets no more updates");
-        assert.equal(await pageFlaws(phone), []);
-        await phone.does(["Your password", PASSWORD], "Remove the access");
-        await phone.sees("The gateway has no login and no update key.");
-      }).finally(() => browser.close());
+          await phone.press("Remove the installer’s access");
+          await phone.sees("edso gets no more updates");
+          assert.equal(await pageFlaws(phone), []);
+          await phone.does(["Your password", PASSWORD], "Remove the access");
+          await phone.sees("The gateway has no login and no update key.");
+        },
+      ).finally(() => browser.close());
     }));
 
 test.run();

@@ -79,14 +79,15 @@ if (hasPrograms("the field engineer's commands", "promtool", "tmux")) {
       }),
   );
 
-  field("every alert fires, and every query of the dashboard is PromQL", () =>
+  field("every alert for scraped gateways fires, and every query of the dashboard is PromQL", () =>
     withTemporaryDirectory(async (directory) => {
       const { panels } = JSON.parse(await readFile(join(MONITORING, "dashboard.json"), "utf8"));
       const queries = (panels as { targets: { expr: string }[] }[]).flatMap(({ targets }) =>
         targets.map(({ expr }) => ({ expr })),
       );
       const alerts = join(MONITORING, "alerts.yml");
-      const value = (await readFile(alerts, "utf8")).match(/- alert:/g)?.length;
+      const [forScrapes] = (await readFile(alerts, "utf8")).split("- name: edso-reports");
+      const value = forScrapes.match(/- alert:/g)?.length;
       const firing = {
         expr: 'count(ALERTS{alertstate="firing"})',
         eval_time: "1h",

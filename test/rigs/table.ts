@@ -77,6 +77,13 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "load" },
   },
   {
+    name: "fleet",
+    description: "lets 600 gateways report to Prometheus, and times the alerts for four failures",
+    module: "rigs/fleet/run.ts",
+    needs: ["root", "ip", "nft", "prometheus", "promtool", "nginx", "curl"],
+    short: { kind: "load" },
+  },
+  {
     name: "health",
     description: "causes faults in real gateways and times every place that reports health",
     module: "rigs/health/run.ts",

@@ -19,7 +19,7 @@ const NOT_RIGS = [
   /^test\/rigs\/main\.ts$/,
   // A rig starts these as child processes, or bundles them.
   /^test\/rigs\/(campaign|corruption|sim|twin)\/worker\.ts$/,
-  /^test\/rigs\/(corruption\/probe|homes\/flood|powercut\/(checker|device))\.ts$/,
+  /^test\/rigs\/(corruption\/probe|fleet\/others|homes\/flood|powercut\/(checker|device))\.ts$/,
   /^test\/bench\/(relayProcess|targets\/(homeMain|computed\/main))\.ts$/,
   // The simulator's bundle has these in place of the product's modules.
   /^test\/rigs\/sim\/shared\//,

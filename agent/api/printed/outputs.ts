@@ -32,6 +32,7 @@ import { booksReviewView } from "./booksReview.ts";
 import { bankRowsView } from "./booksRows.ts";
 import { membersView, operatorImportView } from "./community.ts";
 import { estimateView } from "./estimate.ts";
+import { fleetView } from "./fleet.ts";
 import * as gateway from "./gateway.ts";
 import { instructionView } from "./grid.ts";
 import * as ledger from "./ledger.ts";
@@ -92,6 +93,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.evidence/1": evidenceView,
   "edso.explain/1": statement.explainedLine,
   "edso.firmware-check/1": gateway.firmwareCheckView,
+  "edso.fleet/1": fleetView,
   "edso.genesis/1": admin.genesisView,
   "edso.grid/1": gridView,
   "edso.init/1": gateway.initView,

@@ -64,8 +64,8 @@ export async function setFirstLoginTimes(
 }
 
 /**
- * Ends the setup code with its sessions, any owner code, the logins of a prepared card and, unless the household keeps
- * its updates, the update keys. It can be repeated after a failure.
+ * Ends the setup code with its sessions, any owner code, the health reports, the logins of a prepared card and, unless
+ * the household keeps its updates, the update keys. It can be repeated after a failure.
  *
  * @throws OwnerError `OWNER_INSTALLER_NOT_REMOVED`, `OWNER_UNWRITABLE`
  */
@@ -81,6 +81,6 @@ export async function removeInstaller(access: InstallerAccess, keepsUpdates: boo
 
   await files.renewSetupCode();
   await access.endSetupSessions();
-  await files.choose({ setupReadsFromMs: null });
+  await files.choose({ setupReadsFromMs: null, allowsReports: false });
   await audit({ action: keepsUpdates ? "installer-logins-removed" : "installer-removed" });
 }

@@ -2,6 +2,7 @@
 
 import manifest from "../../../package.json" with { type: "json" };
 import { outboundProcess } from "../../adapters/outbound/outboundProcess.ts";
+import { reportsUrl } from "../../adapters/systemd/reportsUrl.ts";
 import { socketRemoteAccess } from "../../adapters/systemd/socketRemoteAccess.ts";
 import { socketUpdater } from "../../adapters/systemd/socketUpdater.ts";
 import { socketWifi } from "../../adapters/systemd/socketWifi.ts";
@@ -18,7 +19,16 @@ export function ownerPages(
   place: PagePlace,
 ): Pick<
   PageModules,
-  "settings" | "meters" | "recovery" | "admin" | "bills" | "updates" | "wifi" | "remoteAccess" | "outbound"
+  | "settings"
+  | "meters"
+  | "recovery"
+  | "admin"
+  | "bills"
+  | "updates"
+  | "wifi"
+  | "remoteAccess"
+  | "reportsHost"
+  | "outbound"
 > {
   return {
     outbound: outboundProcess(place),
@@ -28,6 +38,7 @@ export function ownerPages(
     admin: adminModules(place),
     // The owner of a demo or of a second gateway on this computer must not reach the service's logins.
     remoteAccess: place.isService ? socketRemoteAccess() : async () => ({ kind: "unavailable" }),
+    reportsHost: async () => (place.isService ? ((await reportsUrl())?.host ?? null) : null),
     bills: billModules(place),
     updates: new RequestedUpdates(socketUpdater(), manifest.version),
     wifi: socketWifi(place.isService ? "/" : null),

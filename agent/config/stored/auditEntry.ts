@@ -10,7 +10,7 @@ const ACTIONS = [
   "password-set", "password-changed", "password-recovered", "recovery-code-set", "owner-code-created", "reset",
   "key-created", "key-removed", "tenant-code-created", "backup-code-created",
   "measurements-allowed", "measurements-withdrawn", "installer-logins-removed", "installer-removed",
-  "logins-always", "logins-open", "logins-closed",
+  "logins-always", "logins-open", "logins-closed", "reports-allowed", "reports-ended",
   "https-required", "https-optional", "certificate-changed",
   "invited", "admitted", "invitation-withdrawn", "home-changed",
   "region-connected", "region-delegated", "delegation-ended", "region-disconnected", "uploads-forbidden", "uploads-allowed",

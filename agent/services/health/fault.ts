@@ -30,6 +30,7 @@ const PARTS: Readonly<Record<string, HealthPart>> = {
   REACH: "neighbours",
   RULES: "software",
   MQTT: "software",
+  REPORTS: "software",
   UPDATE: "software",
   POLICY: "prices",
   PRICES: "prices",

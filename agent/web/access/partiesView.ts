@@ -2,6 +2,7 @@
 
 import { measurementsAllowedUntil } from "../../app/access/installerAccess.ts";
 import { type Feed, listFeeds } from "../../app/access/listFeeds.ts";
+import { allowsReports } from "../../app/fleet/reportsChoice.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { RemoteAccessAnswer } from "../../ports/remoteAccess.ts";
 import type { PageModules } from "../pageModules.ts";
@@ -12,6 +13,8 @@ export type PartiesView = {
   readonly remote: RemoteAccessAnswer;
   /** The server that the gateway asks for updates every day. */
   readonly updateHost: string | null;
+  /** The server for the installer's health reports, or null if the package names none. */
+  readonly reports: { readonly host: string; readonly isAllowed: boolean } | null;
   /** Null while the setup code reads no measurements. */
   readonly measurementsUntilMs: number | null;
 };
@@ -19,10 +22,12 @@ export type PartiesView = {
 export async function partiesView(modules: PageModules): Promise<PartiesView> {
   const { household, clock, updates, remoteAccess } = modules;
   const { setup } = await updates.view();
+  const host = await modules.reportsHost();
   return {
     feeds: await feedsOf(modules),
     remote: await remoteAccess("list"),
     updateHost: setup?.isAutomatic ? setup.host : null,
+    reports: host === null ? null : { host, isAllowed: await allowsReports(household.files) },
     measurementsUntilMs: measurementsAllowedUntil(await household.files.choices(), clock.nowMs()),
   };
 }

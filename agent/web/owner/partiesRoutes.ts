@@ -8,6 +8,7 @@ import {
   removeInstaller,
   setLoginTimes,
 } from "../../app/access/installerAccess.ts";
+import { allowReports } from "../../app/fleet/reportsChoice.ts";
 import { partiesView } from "../access/partiesView.ts";
 import { auditOf, isOwner } from "../access/visitors.ts";
 import { clientOf } from "../clients.ts";
@@ -15,7 +16,7 @@ import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
 import { signInRequest } from "../requestSchemas.ts";
 
-const measurementsRequest = z.strictObject({ isAllowed: z.boolean() });
+const switchRequest = z.strictObject({ isAllowed: z.boolean() });
 const loginsRequest = z.strictObject({ loginTimes: z.enum(["always", "open", "closed"]) });
 const removeRequest = signInRequest.extend({ keepsUpdates: z.boolean() });
 
@@ -30,9 +31,17 @@ export function partiesRoutes(parts: PageParts): Hono {
 
   app.post(
     "/measurements",
-    withValidBody(measurementsRequest, async (context, { isAllowed }) => {
+    withValidBody(switchRequest, async (context, { isAllowed }) => {
       const fromMs = isAllowed ? modules.clock.nowMs() : null;
       await owner.change(() => allowMeasurements(accessOf(context, parts), fromMs));
+      return answer(context);
+    }),
+  );
+
+  app.post(
+    "/reports",
+    withValidBody(switchRequest, async (context, { isAllowed }) => {
+      await owner.change(() => allowReports(accessOf(context, parts), isAllowed));
       return answer(context);
     }),
   );

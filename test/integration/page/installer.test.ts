@@ -218,6 +218,25 @@ test("the owner sees the servers, and removes the installer only with the passwo
     });
   }));
 
+test("the owner sees and ends the health reports, and removing the installer ends them too", () =>
+  withTemporaryDirectory((directory) =>
+    withGateway(directory, { reportsHost: async () => "fleet.test" }, async (url) => {
+      const owner = await ownerAt(url, directory);
+      const shown = async () => (await owner.ask(url, "owner/parties")).body.reports;
+      const choose = async (isAllowed: boolean) =>
+        (await owner.ask(url, "owner/parties/reports", { isAllowed })).body.reports.isAllowed;
+      assert.equal(await shown(), { host: "fleet.test", isAllowed: true });
+      assert.equal([await choose(false), await choose(true)], [false, true]);
+
+      await owner.send(url, "owner/parties/remove-installer", { password: PASSWORD }, { keepsUpdates: true });
+      assert.is((await shown()).isAllowed, false);
+
+      // Release 0.5.0 recorded a removal only in the audit log.
+      await new OwnerFiles(directory, randomBytes).choose({ allowsReports: undefined });
+      assert.equal([(await shown()).isAllowed, await choose(true)], [false, true]);
+    }),
+  ));
+
 test("the first password of a prepared card needs a choice about the logins, and waits until root has applied it", () =>
   withTemporaryDirectory(async (directory) => {
     const requests: string[] = [];

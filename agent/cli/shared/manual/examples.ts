@@ -55,6 +55,7 @@ export const EXAMPLES: readonly Example[] = [
   ["edso doctor", "Run every check. The exit status is 69 if one fails."],
   ["edso top", "Watch the gateway. Press ? for help."],
   ["edso peers", "See which homes are offline or have a fault."],
+  ["edso fleet https://fleet.example.org", "List all your gateways, with the worst first."],
   ["edso logs --level warn --since 2h", "Show the warnings and errors of the last two hours."],
   ["edso logs meter --follow", "Follow the log lines about meters."],
   ["edso codes DRIVER_CRC", "Explain one error code."],

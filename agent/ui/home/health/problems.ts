@@ -129,6 +129,7 @@ const KINDS = {
   recordsAsked: { codes: "RECORDS_ASKED_FOR", screen: "data" },
   inquiry: { codes: "RECORDS_READ_BY_REGULATOR RECORDS_INQUIRY_MADE RECORDS_INQUIRY_COMING", screen: "data" },
   newSensors: { codes: "MQTT_NEW_SENSORS" },
+  reports: { codes: "REPORTS_" },
   oldProtocol: { codes: "RULES_OUTDATED", screen: "updates" },
   wholeKwh: { codes: "METER_WHOLE_KWH" },
   hourly: { codes: "METER_HOURLY_COUNTERS" },
@@ -187,6 +188,7 @@ const FOLLOWS: Readonly<Partial<Record<Kind, readonly Kind[]>>> = {
   records: NOT_STORED,
   systemUpdate: ["network", ...NOT_STORED],
   regionAway: ["network"],
+  reports: ["network"],
   peersTime: ["network"],
 };
 const WORST_FIRST = ["bad", "unusual", "well"] as const;

@@ -42,24 +42,28 @@ export function Parties(): VNode {
   );
 }
 
-function Servers({ feeds, updateHost }: PartiesView): VNode {
+function Servers({ feeds, updateHost, reports }: PartiesView): VNode {
   const texts = laterTexts.access.servers;
+  const servers = [
+    ...(feeds ?? []),
+    ...(updateHost === null ? [] : [{ kind: "updates", host: updateHost } as const]),
+    ...(reports?.isAllowed ? [{ kind: "reports", host: reports.host } as const] : []),
+  ];
   return (
     <Section title={texts.title}>
       {feeds === null && <FaultText>{texts.unknown}</FaultText>}
-      {feeds?.length === 0 && updateHost === null && <p class="quiet">{texts.none}</p>}
+      {feeds !== null && servers.length === 0 && <p class="quiet">{texts.none}</p>}
       <ul class="rows">
-        {feeds?.map(({ kind, host }) => (
+        {servers.map(({ kind, host }) => (
           <Item name={isolateName(host)} text={texts.kinds[kind]} />
         ))}
-        {updateHost !== null && <Item name={isolateName(updateHost)} text={texts.kinds.updates} />}
       </ul>
       {Boolean(feeds?.length) && <LinkRow href="#/settings" text={texts.change} />}
     </Section>
   );
 }
 
-function Installer({ remote, measurementsUntilMs: untilMs, send }: Props): VNode {
+function Installer({ remote, reports, measurementsUntilMs: untilMs, send }: Props): VNode {
   const texts = laterTexts.access.installer;
   const action = useAction();
   const [step, setStep] = useState<"listed" | "warned" | "removed">("listed");
@@ -74,6 +78,15 @@ function Installer({ remote, measurementsUntilMs: untilMs, send }: Props): VNode
           isOn={untilMs !== null}
           onToggle={() => action.run(() => send("measurements", { isAllowed: untilMs === null }))}
         />
+        {reports && (
+          <SwitchRow
+            id="reports"
+            name={texts.reports}
+            text={texts.reportsText(isolateName(reports.host))}
+            isOn={reports.isAllowed}
+            onToggle={() => action.run(() => send("reports", { isAllowed: !reports.isAllowed }))}
+          />
+        )}
         {access?.canRemoveLogins && (
           <LoginSwitches
             times={access.loginTimes}

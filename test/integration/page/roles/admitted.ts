@@ -77,6 +77,7 @@ const ADMITTED: Readonly<Record<string, string>> = {
     POST /page/v1/owner/keys/remove, POST /page/v1/owner/password, POST /page/v1/owner/recovery-code
     POST /page/v1/owner/sessions/end, GET /page/v1/owner/parties
     POST /page/v1/owner/parties/measurements, POST /page/v1/owner/parties/remove-installer
+    POST /page/v1/owner/parties/reports
     POST /page/v1/owner/parties/logins, POST /page/v1/https/certificate, POST /page/v1/owner/keys/http`,
   setup: `
     POST /page/v1/household/name

@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { gatewayMetrics } from "../../../../../agent/adapters/metrics/gatewayMetrics.ts";
+import { REPORT_SERIES } from "../../../../../agent/core/healthReport.ts";
 import { statusAt } from "../../../../support/fakes/fakeAgentView.ts";
 
 const metrics = suite("metrics");
@@ -56,9 +57,13 @@ metrics("both formats count alike, in whatever order they are asked for", async 
 });
 
 metrics("the manual lists every metric, and the dashboard and alerts use no others", async () => {
-  const served = namesIn((await gatewayMetrics().expose(statusAt(3), "")).text);
+  const served = namesIn(
+    (await gatewayMetrics().expose(statusAt(3), "")).text + Object.values(REPORT_SERIES).join(),
+  );
   assert.equal(namesIn(textOf("docs/reference/metrics.md")), served);
-  const used = namesIn(textOf("deploy/monitoring/alerts.yml") + textOf("deploy/monitoring/dashboard.json"));
+  const used = namesIn(
+    ["alerts.yml", "dashboard.json", "fleet.json"].map((name) => textOf(`deploy/monitoring/${name}`)).join(),
+  );
   assert.equal(
     used.filter((name) => !served.includes(name)),
     [],
