@@ -11,14 +11,19 @@ import { readCopyLineage } from "../../config/stored/copyLineageFile.ts";
 import { fromHex, toHex } from "../../core/bytes.ts";
 import { firstGroupOf } from "../../core/membership/backupCode.ts";
 import { encryptPassphrase, PASSPHRASE_SECRET_BYTES } from "../../core/membership/sealedPassphrase.ts";
+import { HOUR_MS } from "../../core/units.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
 import type { PageParts } from "../pageParts.ts";
+
+/** The time that a household has to find a printer or a pen. */
+const KEEPING_MS = HOUR_MS;
 
 /** Holds the code that was drawn last. */
 export class BackupCodes {
   readonly #parts: PageParts;
   #drawn: string | null = null;
   #isDrawnUnasked = false;
+  #waiting: NodeJS.Timeout | undefined;
 
   constructor(parts: PageParts) {
     this.#parts = parts;
@@ -55,7 +60,7 @@ export class BackupCodes {
       if (code === this.#drawn && this.#isDrawnUnasked && !isKept) return;
 
       await useBackupCode({ files, audit }, code);
-      if (code === this.#drawn) this.#drawn = null;
+      if (code === this.#drawn) this.#hold(null, false);
       if (isKept) await noteBackupCodeKept(files, code);
     });
   }
@@ -78,9 +83,22 @@ export class BackupCodes {
   }
 
   #draw({ isUnasked = false } = {}): string {
-    this.#drawn = drawBackupCode();
+    const code = drawBackupCode();
+    this.#hold(code, isUnasked);
+    return code;
+  }
+
+  #hold(code: string | null, isUnasked: boolean): void {
+    this.#drawn = code;
     this.#isDrawnUnasked = isUnasked;
-    return this.#drawn;
+
+    // A phone whose screen is off sends nothing, and the idle web UI would exit and forget the code that it shows.
+    const { work } = this.#parts;
+    clearTimeout(this.#waiting);
+    work.delete(this);
+    if (!isUnasked) return;
+    work.add(this);
+    this.#waiting = setTimeout(() => work.delete(this), KEEPING_MS).unref();
   }
 }
 

@@ -18,6 +18,7 @@ import { encode } from "../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { openCode, phoneKey } from "../../../agent/ui/backup/sealedCode.ts";
+import { BackupCodes } from "../../../agent/web/recovery/backupCodes.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { eventually } from "../../support/base/until.ts";
 import { enrolmentOf, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
@@ -187,6 +188,29 @@ test("a code is stored only once it is shown, and the household replaces every c
       );
     }),
   ));
+
+test("the web UI does not exit while a household writes down a new code", () =>
+  withTemporaryDirectory(async (directory) => {
+    const files = new OwnerFiles(await gatewayIn(directory), randomBytes);
+    await newBackupCode(directory);
+    await withGatewayPage(directory, {}, async ({ url }) => {
+      const claim = { code: await files.newCode(), password: PASSWORD };
+      await (await installerAt(url)).browser.send(url, "owner/claim", claim, { isOpen: false });
+    });
+    const work = new Set();
+    const recovery = { agent: () => ({ ownCopy: async () => null }) };
+    const codes = new BackupCodes({
+      work,
+      owner: { change: (act: () => unknown) => act() },
+      modules: { dataDirectory: directory, household: { files }, recovery },
+    } as never);
+
+    const code = await codes.forSheet(false);
+    await codes.shown(code.slice(0, 4), false, async () => {});
+    assert.is(work.size, 1);
+    await codes.shown(code.slice(0, 4), true, async () => {});
+    assert.equal([work.size, storedBackupCode(directory)], [0, code]);
+  }));
 
 test("a gateway that was restored from a downloaded file keeps its code until a neighbour holds its copy", () =>
   withTemporaryDirectory(async (directory) => {
