@@ -91,7 +91,7 @@ export const REQUESTS = {
   PAGE_TOO_LONG: { what: "the request is too large for the web UI", next: FIX_REQUEST },
   PAGE_TOO_OFTEN: { what: "this device is sending too many requests", next: "wait a second, then try again" },
   PAGE_UPLOAD_GONE: { what: "the web UI no longer has the uploaded file", next: "select the file again" },
-  WIFI_BUSY: { what: "the gateway is trying a Wi-Fi network", next: "try again in a minute" },
+  WIFI_BUSY: { what: "the gateway is trying a Wi-Fi network or installing updates", next: "try again in a few minutes" },
   WIFI_NAME_INVALID: { what: "the name of a Wi-Fi network must have 1 to 32 bytes, and no control characters", next: "select the network from the list, or copy its name from a phone" },
   WIFI_PASSWORD_INVALID: { what: "a Wi-Fi password must have 8 to 63 characters", next: "enter it exactly as it is printed on the router's label" },
   WIFI_UNAVAILABLE: { what: "the web UI changes the Wi-Fi only as the service on a Raspberry Pi with NetworkManager", next: "use the computer's own network settings" },

@@ -1,4 +1,5 @@
 /** An update of the operating system that cuts a gateway off is undone, with the real apt and dpkg. */
+import { readFileSync } from "node:fs";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { updateReport } from "../../../agent/adapters/systemd/updateReport.ts";
@@ -187,6 +188,35 @@ function declareSettings(gateway: SystemWorld): void {
       );
       assert.not(gateway.world.system.has("/root/own"), "nothing is written through the earlier link");
     });
+
+  test("the web UI can change nothing that would be undone, and can again as soon as dpkg has ended", async () => {
+    // Both services run as their units start them. Only their Node.js program is replaced, by one that changes /etc.
+    const source = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
+    const startOf = (unit: string) => /^ExecStart=(.*)$/m.exec(source(`systemd/${unit}`))?.[1];
+    const node = "/usr/lib/edso/bin/node";
+    await gateway.world.put(
+      "/root/requests",
+      `mkdir -p /run/edso-wifi
+      sed 's|${node}|sh /root/change|' /root/pi-wifi >/root/wifi
+      { ${startOf("edso-access-request@.service")?.replace(node, "sh /root/change")} || echo refused
+        echo join | ${startOf("edso-wifi-request@.service")?.replace(/^\S+/, "sh /root/wifi")}
+      } | paste -sd ' ' >>/root/answers`,
+    );
+    await gateway.world.put("/root/change", `echo mine >${NETWORK_FILES}/$(basename $1 .js); echo changed`);
+    await gateway.world.put("/root/pi-wifi", source("deploy/deb/files/libexec/pi-wifi"));
+    const requests = "script postinst 'sh /root/requests'; script prerm 'sh /root/requests'";
+    await gateway.publish("wifi", "2", { tree: `${FAULTY.tree}; ${requests}` });
+    assert.is(await gateway.run(), "restart", gateway.output);
+
+    // The trial waits for the network, and the household tries again meanwhile.
+    await gateway.boot();
+    await gateway.sh("echo 'rm /root/on-sleep; sh /root/requests' >/root/on-sleep");
+    await gateway.night();
+
+    await assertRestored(gateway);
+    assert.is(await gateway.sh("uniq /root/answers"), "refused busy\nchanged changed\nrefused busy\n");
+    assert.is(await gateway.sh(`cd ${NETWORK_FILES}; cat access wifi`), "mine\nmine\n");
+  });
 
   test("power cuts while /etc is saved and restored lose nothing, not even a change between two of them", async () => {
     // The power fails once in saving, and once in each step of undoing.

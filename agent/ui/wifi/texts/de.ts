@@ -45,7 +45,8 @@ export const de: typeof en = {
   hotspotKeep:
     "Notieren Sie diese Angaben, falls sie nicht auf dem Etikett des Gateways oder Ihrem Übergabeblatt stehen.",
   refusals: {
-    WIFI_BUSY: "Das Gateway probiert gerade ein Netz aus. Versuchen Sie es in einer Minute noch einmal.",
+    WIFI_BUSY:
+      "Das Gateway probiert gerade ein Netz aus oder installiert Updates. Versuchen Sie es in einigen Minuten noch einmal.",
     WIFI_NAME_INVALID: "Geben Sie den Namen des Netzes ein. Er hat höchstens 32 Zeichen.",
     WIFI_PASSWORD_INVALID: "Ein WLAN-Passwort hat 8 bis 63 Zeichen.",
     WIFI_UNAVAILABLE:

@@ -40,7 +40,7 @@ export const en = {
   hotspotTitle: "If you get a new router",
   hotspotKeep: "Write this down unless it is on the gateway’s label or your handover sheet.",
   refusals: {
-    WIFI_BUSY: "The gateway is trying a network. Try again in a minute.",
+    WIFI_BUSY: "The gateway is trying a network or installing updates. Try again in a few minutes.",
     WIFI_NAME_INVALID: "Enter the network’s name, which has at most 32 characters.",
     WIFI_PASSWORD_INVALID: "A Wi-Fi password has 8 to 63 characters.",
     WIFI_UNAVAILABLE: "The gateway cannot change its Wi-Fi now. Restart it, and try again.",
