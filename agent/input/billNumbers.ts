@@ -52,6 +52,16 @@ export function withSeries(numbering: Numbering, added: Series): readonly Series
   return isUsed ? series : [...series, added];
 }
 
+/** Returns `first`, or the number after the highest of the `used` printed numbers that its series would reach. */
+export function firstAfter(first: string, used: readonly string[]): string {
+  const numbering = { firstBill: first };
+  const reached = used.filter((one) => prefixOf(one).toLowerCase() === prefixOf(first).toLowerCase());
+  return printedNumber(
+    numbering,
+    Math.max(firstNumberOf(first), ...reached.map((one) => firstNumberOf(one) + 1)),
+  );
+}
+
 function allSeries({ firstBill = "1", series = [] }: Numbering): readonly [Series, ...Series[]] {
   return [{ from: firstNumberOf(firstBill), first: firstBill }, ...series];
 }

@@ -47,7 +47,7 @@ async function loseCard(site: LoneSite, root: string): Promise<void> {
 
   assert.match(await site.edso(["restore", file, "--data", restored, ...passphrase]), "the only gateway");
   await untilAnswering([site.start(restored)]);
-  await site.edso(["recover", "alone", "--yes", "--data", restored]);
+  assert.match(await site.edso(["recover", "alone", "--yes", "--data", restored]), "--last-bill NUMBER");
   // The gateway begins to meter, measures an interval, and then signs the readings that span the gap before it.
   await site.nextBlock();
   await site.nextBlock();

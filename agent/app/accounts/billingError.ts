@@ -14,6 +14,7 @@ export class BillingError extends AgentError<
   | "BILLS_WAIT"
   | "BILL_CURRENCY"
   | "BILL_FILE_LOST"
+  | "BILL_LAST_UNKNOWN"
   | "BILL_NOT_SETTLED"
   | "BILL_OVERLAPS"
   | "BILL_REGISTERED"

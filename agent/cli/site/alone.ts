@@ -4,6 +4,7 @@ import { Command } from "commander";
 import { continueAlone } from "../../app/backup/continueAlone.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
+import { isLastBillUnknown } from "../../config/stored/billNumberFiles.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
 import { renounceCommand } from "../admin/renounce.ts";
 import type { CliDependencies, MeterDependencies } from "../shared/dependencies.ts";
@@ -45,6 +46,9 @@ async function confirmAlone(flags: Flags, dependencies: CliDependencies): Promis
   if (lastBill !== null)
     await (await import("../accounts/lastBill.ts")).continueAfterBill(lastBill, flags, dependencies);
 
-  await continueAlone(agent, commandAudit(dataDirectory, dependencies));
+  const restored = { dataDirectory, hasLastBill: lastBill !== null };
+  await continueAlone(agent, restored, commandAudit(dataDirectory, dependencies));
   terminal.out("The gateway votes again.\n");
+  if (isLastBillUnknown(dataDirectory))
+    terminal.out("next: add `--last-bill NUMBER` to the next `edso bill`, which issues nothing without it\n");
 }

@@ -1,12 +1,12 @@
 /**
- * The two files that keep a site from using a bill's number twice.
+ * The files that keep a site from using a bill's number twice.
  *
  * @source docs/reference/bills.md, "Numbers"
  */
 
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { makeDirectoryDurably, replaceDurably } from "../../files/durableFile.ts";
+import { makeDirectoryDurably, removeDurably, replaceDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
@@ -15,6 +15,8 @@ import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 const COPIED_FILE = "last-copied-bill";
 /** Holds the number of the last bill that was issued before a rewind or a restore removed it from the ledger. */
 const USED_FILE = `${ACCOUNTS_DIRECTORY}/last-used-number`;
+/** Exists while nobody has said which bills a restore has lost. */
+const UNKNOWN_FILE = `${ACCOUNTS_DIRECTORY}/last-bill-unknown`;
 const MAX_BYTES = 16;
 
 /**
@@ -59,6 +61,20 @@ export async function noteUsedNumber(dataDirectory: string, number: number): Pro
   const path = join(dataDirectory, USED_FILE);
   await makeDirectoryDurably(dirname(path));
   await replaceDurably(path, `${number}\n`);
+}
+
+export function isLastBillUnknown(dataDirectory: string): boolean {
+  return existsSync(join(dataDirectory, UNKNOWN_FILE));
+}
+
+export async function noteLastBillUnknown(dataDirectory: string): Promise<void> {
+  const path = join(dataDirectory, UNKNOWN_FILE);
+  await makeDirectoryDurably(dirname(path));
+  await replaceDurably(path, "\n");
+}
+
+export async function noteLastBillKnown(dataDirectory: string): Promise<void> {
+  if (isLastBillUnknown(dataDirectory)) await removeDurably(join(dataDirectory, UNKNOWN_FILE));
 }
 
 function numberIn(path: string): number | null {

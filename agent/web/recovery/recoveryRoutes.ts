@@ -57,7 +57,8 @@ export function recoveryRoutes(parts: PageParts): Hono {
   app.post("/alone", only(parts, actsForHousehold));
   serve(app, "/alone", aloneRequest, async ({ lastBill }, context) => {
     if (lastBill !== undefined) await (await import("./noteLastBill.ts")).noteLastBill(parts, lastBill);
-    await continueAlone(parts.modules.recovery.agent(), auditOf(context, parts));
+    const restored = { dataDirectory: parts.modules.dataDirectory, hasLastBill: lastBill !== undefined };
+    await continueAlone(parts.modules.recovery.agent(), restored, auditOf(context, parts));
   });
   serveBackups(app, parts);
   serveKeys(app, parts);

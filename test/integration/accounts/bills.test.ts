@@ -1,6 +1,6 @@
 /** Checks bills against the meters' displays, the statements and the ledger, and checks their numbering. */
 
-import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
+import { appendFile, cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -11,11 +11,14 @@ import { Bookkeeper } from "../../../agent/app/accounts/site/bookkeeper.ts";
 import { loadDailySummaries, saveDailySummary } from "../../../agent/app/accounts/site/dailySummaryFiles.ts";
 import { ALL_TIME, daysIn } from "../../../agent/app/accounts/site/siteAccounts.ts";
 import type { StateSource } from "../../../agent/app/ledger/source.ts";
+import { noteUsedNumber } from "../../../agent/config/stored/billNumberFiles.ts";
+import { AgentError } from "../../../agent/core/errors.ts";
 import { encodeState } from "../../../agent/core/ledger/state/state.ts";
 import { policySignBytes } from "../../../agent/core/membership/policy.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import type { HistoryMeter } from "../../../agent/demo/site/historyMeter.ts";
 import { meterOf } from "../../../agent/demo/site/scenario.ts";
+import { printedNumber } from "../../../agent/input/billNumbers.ts";
 import {
   agentOver,
   type BilledHouse,
@@ -179,6 +182,62 @@ test("--last-bill leaves the numbers of lost bills unused, also those of last ye
     },
     { nowMs: () => nowMs },
   );
+});
+
+test("a restored site that was not told its last bill issues none until it is", () =>
+  withBilledHouse(async (house) => {
+    const alone = (words: string, continueAlone: () => Promise<void>) =>
+      house.run(`recover alone ${words}`, {
+        agentClient: () => ({ ...agentOver(house.past), continueAlone }) as unknown as LocalApi,
+      });
+    const numbersOf = async (words: string) =>
+      (await billsOf(house, words)).bills.map(({ bill }) => bill.number);
+    await house.until("2025-03-30 06:00");
+
+    const refused = await alone("--yes", () => Promise.reject(new AgentError("API_REFUSED")));
+    assert.is.not(refused.exit, 0);
+    assert.equal(await numbersOf(`1 ${MORNING}`), [1], "a site that was not restored is unchanged");
+
+    assert.match((await alone("--yes", async () => {})).out, "add `--last-bill NUMBER`");
+    assert.is(await house.code(`bill 2 ${MORNING} --out ${house.directory}/out`), "BILL_LAST_UNKNOWN");
+    await house.ok(`bill 2 --draft ${MORNING}`);
+    assert.equal(await numbersOf(`1 ${MORNING}`), [1], "an issued bill is written again");
+    assert.equal(await numbersOf(`2 ${MORNING} --last-bill 4`), [5]);
+
+    assert.not.match((await alone("--yes --last-bill 5", async () => {})).out, "next:");
+    assert.equal(await numbersOf("1 --from 2025-03-29T10:00 --to 2025-03-30"), [6]);
+  }));
+
+test("a year's series begins after the bills of that year that a rewind has removed", async () => {
+  let nowMs = Date.UTC(2026, 0, 2);
+  const printedOf = async (house: BilledHouse, words: string) =>
+    (await billsOf(house, words)).bills.map(({ bill }) => printedNumber(bill.style, bill.number));
+  const withHouse = (act: (house: BilledHouse) => Promise<void>) =>
+    withBilledHouse(
+      async (house) => {
+        await appendFile(join(house.directory, "bill.yaml"), "yearlyNumbers: YYYY-001\n");
+        await house.until("2025-03-30 06:00");
+        await act(house);
+      },
+      { nowMs: () => nowMs },
+    );
+
+  await withHouse(async (ahead) => {
+    assert.equal(await printedOf(ahead, `1 2 ${MORNING}`), ["2026-001", "2026-002"]);
+
+    // A rewind leaves a ledger without these bills, their files, and the number of the last one.
+    nowMs = Date.UTC(2025, 11, 20);
+    await withHouse(async (rewound) => {
+      const billsIn = ({ directory }: BilledHouse) => join(directory, "accounts", "bills");
+      await cp(billsIn(ahead), billsIn(rewound), { recursive: true });
+      await noteUsedNumber(rewound.directory, 2);
+      assert.equal(await printedOf(rewound, `1 ${MORNING}`), ["2025-003"]);
+
+      nowMs = Date.UTC(2026, 0, 2);
+      assert.equal(await printedOf(rewound, `2 ${MORNING}`), ["2026-003"]);
+      assert.equal(await printedOf(rewound, "1 --from 2025-03-29T10:00 --to 2025-03-30"), ["2026-004"]);
+    });
+  });
 });
 
 test("a bill that is based on registers has one price, which the ledger follows, and tax depends on the kind of line", () =>

@@ -7,7 +7,7 @@ import type { IssuedEntry } from "../../../config/stored/issuedBillsFiles.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { DAY_MS, type IntervalIndex } from "../../../core/units.ts";
-import { billLostError, loadBill } from "./billFiles.ts";
+import { billLostError, loadBill, loadRemovedBills } from "./billFiles.ts";
 
 /** A debit without a mandate can be returned for 13 months. Older bills matter only as a balance. */
 export const RECENT_MS = 400 * DAY_MS;
@@ -37,6 +37,8 @@ export type IssuedSeries = {
    * @throws BillingError `BILL_FILE_LOST` if the last is lost
    */
   recent(entries: readonly BillEntry[]): Promise<readonly Bill[]>;
+  /** Reads the bills that a rewind has removed from a site's ledger. */
+  removed(): Promise<readonly Bill[]>;
   /** Returns the adjustments that no current bill shows. */
   unbilled<One extends Adjustment>(adjustments: readonly One[]): Promise<readonly One[]>;
 };
@@ -85,6 +87,7 @@ export function issuedSeries(
     load,
     read,
     recent,
+    removed: () => loadRemovedBills(dataDirectory, entries),
     unbilled,
   };
 }

@@ -6,7 +6,7 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { ZERO_HASH } from "../../../core/hash.ts";
-import { type Numbering, withSeries } from "../../../input/billNumbers.ts";
+import { firstAfter, type Numbering, printedNumber, withSeries } from "../../../input/billNumbers.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { nullIfLost } from "./billFiles.ts";
 import type { IssuedSeries } from "./issuedSeries.ts";
@@ -41,7 +41,11 @@ export async function nextNumbering(
 
   // Lost bills may have started this series, so it leaves their numbers out.
   const from = newest?.number ? newest.number + 1 : (issued.entries[0]?.number ?? lastKnownNumber + 1);
-  return { ...numbering, series: withSeries(numbering, { from, first }) };
+
+  // A rewind into an earlier year has removed bills of this series that have lower stored numbers.
+  const removed = (await issued.removed()).filter(({ number }) => Number(number) < from);
+  const used = removed.map(({ style, number }) => printedNumber(style, number));
+  return { ...numbering, series: withSeries(numbering, { from, first: firstAfter(first, used) }) };
 }
 
 async function newestKeptBill({ entries, load }: IssuedSeries): Promise<Bill | null> {

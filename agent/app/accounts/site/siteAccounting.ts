@@ -1,6 +1,7 @@
 /** A site's side of the accounting operations. */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import { isLastBillUnknown } from "../../../config/stored/billNumberFiles.ts";
 import { changeBillTexts, readBillTexts } from "../../../config/stored/billTextsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
@@ -33,7 +34,7 @@ import { billsAction } from "../bills/issueBills.ts";
 import { type IssuedSeries, issuedSeries } from "../bills/issuedSeries.ts";
 import { lateEnergyOfSite } from "../bills/lateEnergy.ts";
 import { flatsOf, overviewOf } from "../bills/overview.ts";
-import { planBills, siteCalendar, siteDifferences } from "../bills/planBills.ts";
+import { type BillPlan, planBills, siteCalendar, siteDifferences } from "../bills/planBills.ts";
 import { alignedPeriod, type Part } from "../bills/runParts.ts";
 import { loadBillDocument, siteDocumentOf } from "../bills/siteDocuments.ts";
 import { readAllRecords } from "../books/accountRecords.ts";
@@ -151,7 +152,7 @@ function overview({
 }
 
 async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOrder): Promise<BillsPlan> {
-  const { keeper, siteAccounts, settings } = site;
+  const { siteAccounts, settings } = site;
   const named = order.named?.map((text) => knownAccount(site, text));
   const accounts = [...new Set(named ?? accountsOf(siteAccounts))];
   const period = settledWhole(siteAccounts, order.period);
@@ -177,11 +178,7 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
   const { commit } = planSteps(site, steps, preview, async () => {
     if (!order.mayOmitIssuer) assertIssuable(site);
     const added = bills.flatMap(({ standing, bill }) => (standing === "new" ? bill : []));
-    if (added.length === 0) return;
-    await commitTo(site.store)(billsAction(added), async (change) => {
-      for (const bill of added) await saveBill(keeper.place.dataDirectory, bill);
-      await changeBillTexts(change, { bookings: texts });
-    });
+    if (added.length > 0) await storeBills(site, added, texts);
   });
   const itemsOf = ({ account, from, to }: Part) => drafted.usageIn({ from, to }).of(account).items;
   const onLedger: BillsPlan["onLedger"] = {
@@ -196,6 +193,21 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
     untilIssued: (submitted, onWait) => untilIssued(site, bills, submitted.length, onWait),
   };
   return { preview, commit, bills, onLedger };
+}
+
+/** @throws BillingError `BILL_LAST_UNKNOWN` if a lost bill may have one of their numbers */
+async function storeBills(
+  { keeper, store }: OpenAccounts,
+  added: readonly Bill[],
+  bookings: BillPlan["texts"],
+): Promise<void> {
+  const { dataDirectory } = keeper.place;
+  if (isLastBillUnknown(dataDirectory)) throw new BillingError("BILL_LAST_UNKNOWN");
+
+  await commitTo(store)(billsAction(added), async (change) => {
+    for (const bill of added) await saveBill(dataDirectory, bill);
+    await changeBillTexts(change, { bookings });
+  });
 }
 
 async function untilIssued(

@@ -5,7 +5,7 @@
  * @source docs/reference/bills.md, "Numbers"
  */
 
-import { noteUsedNumber } from "../../../config/stored/billNumberFiles.ts";
+import { noteLastBillKnown, noteUsedNumber } from "../../../config/stored/billNumberFiles.ts";
 import { ZERO_HASH } from "../../../core/hash.ts";
 import { HOUSE } from "../../../core/market/siteAccount.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
@@ -61,4 +61,5 @@ export async function noteLastIssuedBill(accounting: Accounting, typed: string):
     throw refusal(msg`${typed} is not the number of one of the next ${MAX_LOST_BILLS} bills`);
 
   if (number > lastSigned) await noteUsedNumber(accounting.dataDirectory, number);
+  await noteLastBillKnown(accounting.dataDirectory);
 }
