@@ -25,6 +25,9 @@ const OMITTED: ReadonlyMap<string, Readonly<Record<string, unknown>>> = new Map(
 const PROSE: readonly string[] = ["says", "message", "energy", "next", "hint", "fix"];
 /** Matches a hash, a member address, a peer id or a content id. */
 const IDENTIFIER = /[0-9A-Za-z]{40,}/g;
+/** Matches a field that explains another one, as `dsoName` explains `dso`. */
+const ADDITION = /(Name|Time)$/;
+const MS_PER_MINUTE = 60_000;
 const SHORT_CHARACTERS = 8;
 
 /** Returns the event's name, sentence, code and other fields. The caller must escape control characters. */
@@ -51,17 +54,24 @@ function isProblem({ level }: LogEvent): boolean {
   return level === "warn" || level === "error";
 }
 
-/** Shows a home's name in place of its member address or its peer id. */
+/** Shows a home's name in place of its member address or its peer id, and a local time in place of an interval's number. */
 function pairsOf({ event, facts }: LogEvent): readonly string[] {
   const omitted = OMITTED.get(event) ?? {};
   return Object.entries(facts).flatMap(([key, value]) => {
     const isOmitted = value === null || PROSE.includes(key) || omitted[key] === ANY || omitted[key] === value;
     const isNamed = key === "peerId" && "peer" in facts;
-    const isName = key.endsWith("Name") && key.slice(0, -"Name".length) in facts;
-    if (isOmitted || isNamed || isName) return [];
-    const text = String(facts[`${key}Name`] ?? value);
+    const isAddition = ADDITION.test(key) && key.replace(ADDITION, "") in facts;
+    if (isOmitted || isNamed || isAddition) return [];
+    const text = String(facts[`${key}Name`] ?? localTimeOf(facts[`${key}Time`]) ?? value);
     return `${key}=${/^[^\s"=]+$/.test(text) ? text : JSON.stringify(text)}`;
   });
+}
+
+/** Leaves out the seconds if they are zero, and returns null for a value that is not a time. */
+function localTimeOf(instant: unknown): string | null {
+  const at = new Date(typeof instant === "string" ? instant : Number.NaN);
+  const local: string | null = new Date(at.getTime() - at.getTimezoneOffset() * MS_PER_MINUTE).toJSON();
+  return local?.replace(/(:00)?\.\d+Z$/, "") ?? null;
 }
 
 /** Identifiers other than hashes begin with a prefix that all of their kind share. */

@@ -8,6 +8,7 @@ import { chainIdOf } from "../core/membership/genesis.ts";
 import type { RosterMember } from "../core/membership/roster.ts";
 import type { AgentModules } from "./agentModules.ts";
 import type { Closers } from "./base/closers.ts";
+import { withIntervalTimes } from "./base/intervalTimes.ts";
 import { withMemberNames } from "./base/memberNames.ts";
 import { type Refusals, refusalCounter } from "./base/refusals.ts";
 import { type Signal, signal } from "./base/signal.ts";
@@ -83,7 +84,8 @@ export type SharedServices = Omit<AgentModules, "self" | "profile" | "clock"> & 
  */
 export async function startSharedServices(modules: AgentModules, closers: Closers): Promise<SharedServices> {
   const { context, clock, random, store, voteJournal, self: enrolled } = modules;
-  const logger = withMemberNames(modules.logger, (member) => ledger.next.roster.byId.get(member)?.name);
+  const timedLogger = withIntervalTimes(modules.logger, context.genesis.intervalMs);
+  const logger = withMemberNames(timedLogger, (member) => ledger.next.roster.byId.get(member)?.name);
   const faults = signal<unknown>();
   const common = { ...modules, logger, self: enrolled.id, onFault: faults.send };
   const ledger: LedgerService = new LedgerService(common);

@@ -34,6 +34,7 @@ import { outboxReading } from "../base/outboxReading.ts";
 import { ServiceError } from "../base/serviceError.ts";
 import { skipForgotten } from "./forgottenReadings.ts";
 import { ledgerDamaged, openChain, type Unaudited } from "./ledgerOpening.ts";
+import { missingFields } from "./missingFields.ts";
 
 /** The dependencies of the ledger service. */
 export type LedgerModules = {
@@ -175,7 +176,7 @@ export class LedgerService {
       round: certificate.round,
       intervals: body.intervals.length,
       late: body.late.length,
-      missing: body.intervals.reduce((sum, { outcome }) => sum + outcome.missing.length, 0),
+      ...missingFields(validated.block, this.contextAt(header.height).roster),
     });
 
     // The listeners come last, because they read the new state and act on it, which no power cut may undo.
