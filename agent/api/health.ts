@@ -38,6 +38,10 @@ export const faultView = z.object({
     .string()
     .optional()
     .describe("A sentence about the energy that a meter's fault affects. Notifications leave it out."),
+  blocker: z
+    .string()
+    .optional()
+    .describe("The error code with which a neighbour explains that it does not vote."),
   activeAt: z.string().optional().describe("When an accepted home is expected to become active."),
   next: z.string().describe("What to do about it."),
 });

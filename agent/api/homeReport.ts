@@ -3,7 +3,7 @@ import * as z from "zod";
 import { HOME_FAULTS } from "../core/homeFaults.ts";
 import type { InferReadonly } from "./commonSchemas.ts";
 
-/** One home, as the ledger and the sync responses show it. It has no energy. */
+/** One home, as the ledger and its gateway's messages show it. It has no energy. */
 export const homeReport = z.object({
   name: z.string(),
   gateway: z.string().describe("The gateway that reads its meters. It differs only for a metering point."),
@@ -25,6 +25,16 @@ export const homeReport = z.object({
     ),
   isClockUnset: z.boolean().describe("Its gateway does not trust its own clock."),
   protocolVersion: z.int().nullable().describe("The newest protocol version that its gateway supports."),
+  release: z
+    .string()
+    .optional()
+    .describe("The release that its gateway has last reported. Release 0.5.0 reports none."),
+  blocker: z
+    .string()
+    .optional()
+    .describe(
+      "The error code of what stops its gateway from voting. Present only while that gateway is online.",
+    ),
   vote: z
     .enum(["voting", "absent", "suspended", "none"])
     .nullable()

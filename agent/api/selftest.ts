@@ -45,6 +45,7 @@ export const autoConnectProbe = z.object({
   dht: z.enum(["reachable", "unreachable", "no-nodes", "not-started"]),
   isSymmetric: z.boolean().nullable().describe("True if the router uses another port for each destination."),
   isFindable: z.boolean(),
+  obstacle: z.enum(["no-ipv4", "few-nodes"]).optional().describe("Present if no connection can work."),
 });
 export type AutoConnectProbe = InferReadonly<typeof autoConnectProbe>;
 

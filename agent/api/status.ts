@@ -105,7 +105,7 @@ export const reachView = z.object({
   code: z.string(),
   says: z.string(),
   next: z.string().nullable().describe("How to improve it, or null if no action is needed."),
-  subject: z.string().optional().describe("The address that the finding names."),
+  subject: z.string().optional().describe("The address or the home that the finding names."),
 });
 export type ReachView = InferReadonly<typeof reachView>;
 

@@ -40,6 +40,7 @@ export const MESSAGES = {
   EVIDENCE_NONE: { what: "the messages in the evidence do not contradict each other", next: SENDER },
   EVIDENCE_OLD: { what: "evidence is too old to be accepted", next: HARMLESS },
   EVIDENCE_STRANGER: { what: "evidence accuses someone who is not a member", next: SENDER },
+  GATEWAY_REPORT_FORGED: { what: "a report of a release and a voting blocker is not signed by the gateway that it is for", next: SENDER },
   JUSTIFICATION_ELSEWHERE: { what: "a block proposal is justified by votes from a different height or round", next: BLOCK },
   JUSTIFICATION_MISSING: { what: "a block proposal for a later round lacks the votes that started that round", next: BLOCK },
   JUSTIFICATION_NOT_WANTED: { what: "a block proposal for the first round includes round-change votes", next: BLOCK },

@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { hasNetworkAddress } from "../adapters/machine/networkAddress.ts";
+import { hasNetworkAddress, hasOnlyIpv6 } from "../adapters/machine/networkAddress.ts";
 import { mdnsLan } from "../adapters/mdns/memberSearch.ts";
 import { homeRouter } from "../adapters/router/homeRouter.ts";
 import { addressFile } from "../adapters/transport/addressFile.ts";
@@ -53,7 +53,7 @@ export function autoConnectorOf(
   logger: Logger,
 ): AutoConnector {
   const store = addressFile(join(dataDirectory, "dht-nodes.json"));
-  return new AutoConnector({ bootstrapNodes, store, clock, logger });
+  return new AutoConnector({ bootstrapNodes, hasOnlyIpv6, store, clock, logger });
 }
 
 /** Returns the store for the neighbours' addresses. */

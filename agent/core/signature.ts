@@ -39,6 +39,7 @@ export type SignedType =
   | "addresses"
   | "display-name"
   | "mismatch-report"
+  | "gateway-report"
   | "surplus-note"
   | "upload"
   | "upload-notice"

@@ -58,6 +58,8 @@ export type AutoConnectStatus = {
   /** Whether this home's router uses another public port for each destination. Null if that is not known. */
   readonly isSymmetric: boolean | null;
   readonly isFindable: boolean;
+  /** Present if no connection can work, because the computer has only IPv6 or the DHT has too few nodes. */
+  readonly obstacle?: "no-ipv4" | "few-nodes";
   /** The last failure with each neighbour that has no direct link. */
   readonly failures: readonly {
     readonly peerId: string;
@@ -68,7 +70,7 @@ export type AutoConnectStatus = {
 };
 
 /** The result of announcing a random key in the DHT and searching for it. */
-export type AutoConnectTest = Pick<AutoConnectStatus, "isSymmetric" | "isFindable"> & {
+export type AutoConnectTest = Pick<AutoConnectStatus, "isSymmetric" | "isFindable" | "obstacle"> & {
   /** `not-started` means that the system cannot load the library. */
   readonly dht: "reachable" | "unreachable" | "no-nodes" | "not-started";
 };
@@ -200,6 +202,8 @@ export interface Transport {
   readonly streetNameChannel?: RequestChannel;
   /** The protocol for reports of meters that counted wrongly. Absent on transports that do not carry them. */
   readonly mismatchChannel?: RequestChannel;
+  /** The protocol for each gateway's release and voting blocker. Absent on transports that do not carry them. */
+  readonly gatewayReportChannel?: RequestChannel;
   /** The protocol for notices of uploads to a region. Absent on transports that do not carry them. */
   readonly uploadNoticeChannel?: RequestChannel;
   /** The protocol for the documents of a recovery. Absent on transports that do not carry them. */

@@ -94,5 +94,7 @@ function statusLine({ observesBecause, ledger, voters, clock, health }: StatusVi
   const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
   const fault = worst === undefined ? "" : `${worst.severity}: ${worst.says.replace(/\.$/, "")}${more}; `;
   const part = observesBecause === null ? "voting" : `not voting: ${observesBecause}`;
-  return `${fault}height ${ledger.height}, ${voters.connected} of ${voters.total} voters online, clock ${clock}, ${part}`;
+  const isDoubted = clock === "synchronised" && [worst, ...others].some((one) => one?.part === "clock");
+  const trust = isDoubted ? "in doubt" : clock;
+  return `${fault}height ${ledger.height}, ${voters.connected} of ${voters.total} voters online, clock ${trust}, ${part}`;
 }

@@ -8,6 +8,7 @@ import { AdminKeyWatch } from "./health/adminKeyWatch.ts";
 import { BlockWatch } from "./health/blockWatch.ts";
 import { HealthMonitor } from "./health/healthMonitor.ts";
 import { InstallationWatch } from "./health/installationWatch.ts";
+import { GatewayReports } from "./network/gatewayReports.ts";
 import { startMismatchReports } from "./network/startMismatchReports.ts";
 import type { NotifierModules } from "./notifications/notifier.ts";
 import { startCounterChecks } from "./startMetering.ts";
@@ -19,7 +20,14 @@ import { shownMeters } from "./views/meterViews.ts";
 type Observed = CoreServices &
   Omit<
     AgentViewModules,
-    "counterChecks" | "installation" | "health" | "update" | "startedAtMs" | "blockWatch" | "adminKey"
+    | "counterChecks"
+    | "installation"
+    | "health"
+    | "update"
+    | "startedAtMs"
+    | "blockWatch"
+    | "adminKey"
+    | "gatewayReports"
   >;
 
 /** Starts the check of the meters' counters and the health check, and returns the local API and the test for ended faults. */
@@ -43,7 +51,8 @@ export async function startStatus(
   const adminKey = new AdminKeyWatch(services);
   closers.push(() => adminKey.stop());
   adminKey.start();
-  const watches = { update, counterChecks, installation, blockWatch, adminKey };
+  const gatewayReports = startGatewayReports(services, blockWatch, closers);
+  const watches = { update, counterChecks, installation, blockWatch, adminKey, gatewayReports };
   const facts = { ...services, ...watches, startedAtMs: services.clock.monotonicMs() };
   const health = new HealthMonitor({
     ...services,
@@ -54,4 +63,15 @@ export async function startStatus(
   services.peerPresence.onChange(() => health.check());
   health.start();
   return { view: agentView({ ...facts, health }), mayLast: (fault) => mayLast(facts, fault) };
+}
+
+function startGatewayReports(services: Observed, blockWatch: BlockWatch, closers: Closers): GatewayReports {
+  const reports = new GatewayReports({
+    ...services,
+    own: () => ({ release: services.version, blocker: services.votingRight.blockers()[0]?.code ?? null }),
+    votedAt: (member) => blockWatch.of(member).votedAt ?? 0,
+  });
+  closers.push(() => reports.stop());
+  reports.start();
+  return reports;
 }

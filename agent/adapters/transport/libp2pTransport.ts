@@ -118,6 +118,7 @@ class GossipTransport implements Libp2pTransport {
   readonly displayNameChannel: Libp2pRequestChannel;
   readonly streetNameChannel: Libp2pRequestChannel;
   readonly mismatchChannel: Libp2pRequestChannel;
+  readonly gatewayReportChannel: Libp2pRequestChannel;
   readonly uploadNoticeChannel: Libp2pRequestChannel;
   readonly recoveryChannel: Libp2pRequestChannel;
   readonly surplusTopic: GossipSurplusTopic;
@@ -157,6 +158,7 @@ class GossipTransport implements Libp2pTransport {
     this.displayNameChannel = channelFor(SHARING_PROTOCOLS.displayNames);
     this.streetNameChannel = channelFor(SHARING_PROTOCOLS.streetName);
     this.mismatchChannel = channelFor(SHARING_PROTOCOLS.mismatches);
+    this.gatewayReportChannel = channelFor(SHARING_PROTOCOLS.gatewayReports);
     this.uploadNoticeChannel = channelFor(SHARING_PROTOCOLS.uploadNotices);
     this.recoveryChannel = channelFor(SHARING_PROTOCOLS.recovery);
     this.#clones = new CloneWatch({ clock, refusals: this.#refusals, onFault, links: this.#links });
@@ -340,8 +342,9 @@ class GossipTransport implements Libp2pTransport {
   }
 
   #requestChannels(): readonly Pick<Libp2pRequestChannel, "streams" | "serve">[] {
-    const records = [this.displayNameChannel, this.mismatchChannel, this.uploadNoticeChannel];
-    return [this.publicPeerChannel, this.streetNameChannel, this.recoveryChannel, ...records];
+    const names = [this.displayNameChannel, this.streetNameChannel];
+    const reports = [this.mismatchChannel, this.gatewayReportChannel, this.uploadNoticeChannel];
+    return [this.publicPeerChannel, this.recoveryChannel, ...names, ...reports];
   }
 
   #topic(channel: Channel): string {

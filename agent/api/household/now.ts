@@ -7,6 +7,7 @@ import { boostRelayView } from "../boostRelay.ts";
 import { type InferReadonly, microCoinsText } from "../commonSchemas.ts";
 import { faultView } from "../health.ts";
 import { historyGaps } from "../history.ts";
+import { homeReport } from "../homeReport.ts";
 import { admissionView } from "../joining.ts";
 import { curtailmentView } from "../status.ts";
 import { surplusView } from "../surplus.ts";
@@ -35,6 +36,7 @@ const causeView = z.object({
   next: z.string().nullable(),
   state: findingState,
   subject: faultView.shape.subject,
+  blocker: faultView.shape.blocker,
   since: z.string().nullable(),
 });
 
@@ -74,7 +76,7 @@ const homeView = z.object({
   dso: z.string().nullable(),
   voters: z.object({ total: z.int(), connected: z.int() }),
   neighbours: z
-    .array(z.object({ name: z.string(), isOnline: z.boolean() }))
+    .array(z.object({ name: z.string(), isOnline: z.boolean(), release: homeReport.shape.release }))
     .optional()
     .describe("The other gateways."),
   confirmedBy: z

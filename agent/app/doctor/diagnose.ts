@@ -19,7 +19,14 @@ import { checkDisk, checkOwnership, checkPorts, checkPower } from "./checks/comp
 import { findingsOf } from "./checks/finding.ts";
 import { checkLine, type Examined } from "./checks/lines.ts";
 import { checkNames, checkTrial, checkWebUi } from "./checks/services.ts";
-import { agentFindingsOf, checkClock, checkLedger, checkPeers, checkRegion } from "./checks/street.ts";
+import {
+  agentFindingsOf,
+  checkClock,
+  checkLedger,
+  checkPeers,
+  checkRegion,
+  checkReleases,
+} from "./checks/street.ts";
 
 /**
  * Timeout for the agent's response. A board that is under-powered or catching up responds slowly, but is
@@ -115,7 +122,7 @@ function checksOf(examined: Examined, { agent, isStarting }: Asked): readonly Ch
       () => dependencies.verifyKeys(config).then(() => [findingsOf("keys").ok("keys valid, permissions OK")]),
     ],
     unlessStarting("ports", () => checkPorts(config, status, machine)),
-    ["agent", () => [agent]],
+    ["agent", () => [agent, ...checkReleases(status)]],
     ["web", () => checkWebUi(machine)],
     ["name", () => checkNames(machine)],
     ...config.lines.map((line) => unlessStarting("port", () => checkLine(line, examined))),

@@ -6,6 +6,8 @@ import type { StatusView } from "../../api/status.ts";
 import type { UpdateTrial } from "../../ports/machine.ts";
 
 const MS_PER_MINUTE = 60_000;
+/** More names would not fit into one line. */
+const MAX_NAMES = 4;
 
 /** What to do while an update is on trial. */
 export const TRIAL_ADVICE =
@@ -37,6 +39,23 @@ export function votersText({ connected, total, quorum }: StatusView["voters"]): 
   return `${connected} of ${total} gateways online (${quorum} needed)`;
 }
 
+/**
+ * Groups the neighbours by the releases that they have reported. Returns null if there are no neighbours.
+ *
+ * @param most the size above which a group is only counted
+ */
+export function releasesText({ homes, name: own }: StatusView, most = MAX_NAMES): string | null {
+  const others = homes
+    .filter(({ name, gateway }) => name === gateway && name !== own)
+    .sort((one, other) => one.name.localeCompare(other.name, "en", { numeric: true }));
+  const groups = [...Map.groupBy(others, ({ release }) => release ?? "release unknown")];
+  const texts = groups.map(([release, group]) => {
+    const names = group.length > most ? `${group.length} homes` : group.map(({ name }) => name).join(", ");
+    return `${group[0]?.release === undefined ? "" : "edso "}${release} on ${names}`;
+  });
+  return texts.length === 0 ? null : texts.join("; ");
+}
+
 /** Says what the service held at the last contact. */
 export function regionText({ url, height, lastContact, failure }: RegionView): string {
   const held = lastContact === null ? "no contact yet" : `had block ${height} at ${localTime(lastContact)}`;
@@ -48,6 +67,9 @@ export function trialText({ version }: UpdateTrial): string {
 }
 
 /** Says how far the clock can be trusted. */
-export function clockText({ clock, isClockAssumed }: StatusView): string {
+export function clockText({ clock, isClockAssumed, health }: StatusView): string {
+  const has = (wanted: string) => health.faults.some(({ code }) => code === wanted);
+  if (clock === "synchronised" && has("CLOCK_APART")) return "differs from the neighbours' clocks";
+  if (clock === "synchronised" && has("CLOCK_BEFORE_LEDGER")) return "earlier than the ledger";
   return clock === "synchronised" && isClockAssumed ? "assumed to be right" : clock;
 }

@@ -3,9 +3,10 @@ import { Command } from "commander";
 import type { PeersView } from "../../api/diagnostics.ts";
 import type { HomeReport } from "../../api/homeReport.ts";
 import type { NeighbourView, StatusView } from "../../api/status.ts";
-import { localTime, votersText } from "../../app/doctor/statusText.ts";
+import { localTime, releasesText, votersText } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { shownName } from "../../core/membership/displayName.ts";
+import { notVotingText } from "../../core/notVotingText.ts";
 import { spanText } from "../../core/spanText.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
 import { type AgentFlags, findAgent, withAgentOptions } from "../shared/options/gatewayFlags.ts";
@@ -32,6 +33,7 @@ export function peersCommand(dependencies: BaseDependencies): Command {
     const view = peersViewOf(status);
     const isStale = status.settlement.state !== "settling" || status.sync.behindBy > 1;
     const notes = [
+      ...gatewayNotes(status).map(escapeControls),
       ...(isStale ? ["This gateway lacks recent blocks, so the readings may be out of date."] : []),
       ...view.reach.flatMap(({ says, next }) => [escapeControls(says), ...(next ? [`  next: ${next}`] : [])]),
     ];
@@ -63,6 +65,17 @@ export function peerLines(status: StatusView, columns = NARROW_COLUMNS): readonl
       : `${start.padEnd(width + AROUND_NAME)}${rows[at]}`;
   });
   return [votersText(status.voters), `  ${"home".padEnd(width)}  ${headings}`, ...lines];
+}
+
+/** Returns what the gateways report of themselves, for which the table has no room. */
+function gatewayNotes(status: StatusView): readonly string[] {
+  const releases = releasesText(status, Number.POSITIVE_INFINITY);
+  const notVoting = status.homes.flatMap(({ name, blocker, faults = [] }) => {
+    if (blocker === undefined && !faults.includes("NEIGHBOUR_NOT_VOTING")) return [];
+    const { says, next } = notVotingText(shownName(name, status.displayNames), blocker);
+    return name === status.name ? [] : [says, `  next: ${next}`];
+  });
+  return [...notVoting, ...(releases === null ? [] : [`Neighbours: ${releases}.`])];
 }
 
 function peersViewOf({ voters, neighbours, reach, homes, office }: StatusView): PeersView {

@@ -50,7 +50,7 @@ const CHECKS_OF_AGENT = ["port", "meter", "disk", "clock", "rtc", "connect"] as 
 const MEASURED = `ports.isSerial ports.errno ports.isConsole meters.definition meters.unitId meters.reads
   meters.badResponses meters.slowestMs meters.code disk.outcome disk.errno disk.writtenBytes disk.medianFlushMs
   disk.slowestFlushMs rtc.agrees rtc.aheadMs hardware.timeoutMs hardware.resetAgoMs service.timeoutMs
-  service.resetAgoMs memoryLimit.bytes memoryLimit.isEnforced autoConnect.dht autoConnect.isSymmetric
+  service.resetAgoMs memoryLimit.bytes memoryLimit.isEnforced autoConnect.dht autoConnect.obstacle autoConnect.isSymmetric
   autoConnect.isFindable`;
 
 export function selftestCommand(dependencies: MeterDependencies): Command {

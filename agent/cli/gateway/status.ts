@@ -3,7 +3,7 @@
 import { Command } from "commander";
 import type { MandateView } from "../../api/governance.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
-import { clockText, localTime, TRIAL_ADVICE, trialText } from "../../app/doctor/statusText.ts";
+import { clockText, localTime, releasesText, TRIAL_ADVICE, trialText } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
@@ -140,12 +140,14 @@ function mainFacts(status: StatusView, hasColour: boolean): readonly (readonly s
     regionLines(status.region).slice(0, 1),
     ...consequences,
     reachLines(status).slice(0, 1),
+    releaseLines(status),
   ];
 }
 
 function connectionLines(status: StatusView, hasColour: boolean): readonly string[] {
   return [
     votersLine(status),
+    ...releaseLines(status, Number.POSITIVE_INFINITY),
     ...offlineLines(status),
     ...reachLines(status),
     ...settlementLines(status, hasColour),
@@ -154,6 +156,11 @@ function connectionLines(status: StatusView, hasColour: boolean): readonly strin
 
 function votersLine({ voters: { connected, total, quorum } }: StatusView): string {
   return `  voters       ${connected} of ${total} gateways online (${quorum} needed)${connected < quorum ? ": no quorum" : ""}`;
+}
+
+function releaseLines(status: StatusView, most?: number): readonly string[] {
+  const releases = releasesText(status, most);
+  return releases === null ? [] : [`  neighbours   ${escapeControls(releases)}`];
 }
 
 function clockLine(status: StatusView): string {

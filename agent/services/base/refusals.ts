@@ -13,6 +13,7 @@ export type RefusalOrigin =
   | "doors"
   | "names"
   | "mismatches"
+  | "gateway-reports"
   | "upload-notices"
   | "recovery"
   | "surplus"

@@ -24,7 +24,8 @@ export type Seen = {
   generatorUnreadFrom?: IntervalIndex | null;
   /** The number of certificates in a row that lack its vote. It counts from the state's number at the start. */
   absences?: number;
-  hasVoted?: boolean;
+  /** The height of the newest block whose certificate has its vote. */
+  votedAt?: number;
 };
 
 /** Follows the committed blocks. The roster bounds its size. */
@@ -98,7 +99,7 @@ export class BlockWatch {
       seen.absences = signed.has(id)
         ? 0
         : Math.max(counted, this.#modules.ledger.state.absences.get(id) ?? 0);
-      seen.hasVoted ||= signed.has(id);
+      if (signed.has(id)) seen.votedAt = header.height - 1;
     }
   }
 }

@@ -8,8 +8,11 @@ import type { HomeReport } from "../../api/homeReport.ts";
 import { HOME_FAULTS, type HomeFault } from "../../core/homeFaults.ts";
 import type { LastReading } from "../../core/ledger/reports/lastReading.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
+import { notVotingText } from "../../core/notVotingText.ts";
+import { reportedCause } from "../../core/reportedCause.ts";
 import { spanText } from "../../core/spanText.ts";
 import { unixMs } from "../../core/units.ts";
+import type { GatewayState } from "../../core/wire/gatewayReports.ts";
 import { APART_MS, type NeighbourClock } from "../network/neighbourClocks.ts";
 import type { Seen } from "./blockWatch.ts";
 import { type FoundFault, fault } from "./fault.ts";
@@ -26,6 +29,8 @@ export type StreetTerms = {
   readonly timeZone: string | null;
   /** False while this gateway's ledger lacks recent intervals. */
   readonly isCurrent: boolean;
+  /** True if neighbours have blocks that this gateway lacks. Otherwise a ledger that is not current has stopped. */
+  readonly isBehind: boolean;
   /** True if a home's reading counts although its generator is not read. */
   readonly mayOmitGenerator: boolean;
   /** The number of certificates in a row that may lack the vote of a healthy voter. */
@@ -45,6 +50,8 @@ export type HomeEvidence = {
   readonly isOutdated: boolean;
   readonly clock: NeighbourClock | null;
   readonly protocolVersion: number | null;
+  /** What its gateway says of itself, or null if that is unknown. */
+  readonly reported: GatewayState | null;
   readonly last: LastReading;
   readonly seen: Readonly<Seen>;
 };
@@ -75,12 +82,14 @@ export function judgeHome(home: HomeEvidence, street: StreetTerms): JudgedHome {
   const isStopped = clock === "present" || home.isOutdated;
   const byLedger = (finding: Finding, isExplained = false): Finding =>
     !street.isCurrent || (finding === "present" && (home.isOffline || isExplained)) ? "unknown" : finding;
+  const vote = voteFinding(home, street);
+  const isVoteExplained = home.isOffline || clock === "present" || (home.isOutdated && street.isCurrent);
   const findings = {
     NEIGHBOUR_CLOCK_WRONG: isGateway ? clock : "absent",
     NEIGHBOUR_OUTDATED: byLedger(isGateway ? protocolFinding(home) : "absent"),
     NEIGHBOUR_NO_READINGS: byLedger(readingsFinding(home, street), isStopped && seen.missing === "silent"),
     NEIGHBOUR_GENERATOR_UNREAD: byLedger(generatorFinding(home, street)),
-    NEIGHBOUR_NOT_VOTING: byLedger(voteFinding(home, street), isStopped),
+    NEIGHBOUR_NOT_VOTING: vote === "present" && isVoteExplained ? "unknown" : vote,
   } as const;
 
   const report = {
@@ -92,6 +101,7 @@ export function judgeHome(home: HomeEvidence, street: StreetTerms): JudgedHome {
     clockAheadMs: isGateway && typeof home.clock === "number" ? home.clock + ownErrorMs(street) : null,
     isClockUnset: isGateway && home.clock === "unset",
     protocolVersion: isGateway ? home.protocolVersion : null,
+    ...reportedFields(home),
     vote: voteOf(home, street),
     faults: HOME_FAULTS.filter((code) => findings[code] === "present"),
   };
@@ -106,6 +116,7 @@ export function judgeHome(home: HomeEvidence, street: StreetTerms): JudgedHome {
 
 /**
  * Returns the faults of another home. Their severity is `info`, because this gateway works and its household cannot act.
+ * During a standstill, a voter that does not vote is a warning at once.
  *
  * @param shown the home's name as people know it
  */
@@ -113,6 +124,7 @@ export function neighbourFaults(
   { report, began }: JudgedHome,
   shown: string,
   street: StreetTerms,
+  isStandstill = false,
 ): readonly FoundFault[] {
   const { clockAheadMs: aheadMs, missing } = report;
   const clock =
@@ -125,16 +137,14 @@ export function neighbourFaults(
         ? `The readings of ${shown} do not arrive, although its gateway is online.`
         : `The readings of ${shown} are missing: ${missing}.`,
     NEIGHBOUR_GENERATOR_UNREAD: `${shown} cannot read its generation meter, even by day.`,
-    NEIGHBOUR_NOT_VOTING: `${shown} is online, but does not vote.`,
   };
   return report.faults.map((code) => {
-    // A voter that has come back may have to wait for its turn in a certificate.
-    const intervals = LASTING_INTERVALS + (code === "NEIGHBOUR_NOT_VOTING" ? street.usualAbsences : 0);
+    if (code === "NEIGHBOUR_NOT_VOTING") return notVotingFault(report, shown, street, isStandstill);
     const first = began[code];
     return fault(code, "info", {
       subject: report.name,
       says: says[code],
-      afterMs: intervals * street.intervalMs,
+      afterMs: LASTING_INTERVALS * street.intervalMs,
       lastedMs: first === undefined ? 0 : street.nowMs - first * street.intervalMs,
     });
   });
@@ -143,6 +153,28 @@ export function neighbourFaults(
 /** Returns how far this gateway's clock is ahead if it is the one that differs, and otherwise 0. */
 export function ownErrorMs({ ownAheadMs, isMedianAgreed }: StreetTerms): number {
   return isMedianAgreed && ownAheadMs !== null && Math.abs(ownAheadMs) >= APART_MS ? ownAheadMs : 0;
+}
+
+function notVotingFault(
+  { name, blocker }: HomeReport,
+  shown: string,
+  { usualAbsences, intervalMs }: StreetTerms,
+  isStandstill: boolean,
+): FoundFault {
+  // A gateway that rejoins needs no help, and one that has come back may have to wait for its turn in a certificate.
+  const mayEndSoon = blocker === undefined || reportedCause(blocker) === "rejoining";
+  return fault("NEIGHBOUR_NOT_VOTING", isStandstill ? "warning" : "info", {
+    subject: name,
+    ...notVotingText(shown, blocker),
+    ...(blocker && { blocker }),
+    afterMs: mayEndSoon && !isStandstill ? (LASTING_INTERVALS + usualAbsences) * intervalMs : 0,
+  });
+}
+
+/** The blocker of a gateway that is offline may have ended since. */
+function reportedFields({ reported, isOffline }: HomeEvidence): Pick<HomeReport, "release" | "blocker"> {
+  if (reported === null) return {};
+  return { release: reported.release, ...(reported.blocker && !isOffline && { blocker: reported.blocker }) };
 }
 
 /** An offset is judged only while this gateway's clock agrees with the neighbours' median. */
@@ -186,15 +218,22 @@ function isNight(intervals: number, { intervalMs, nextInterval, timeZone }: Stre
   return isNightLong(intervals * intervalMs, unixMs(nextInterval * intervalMs), timeZone);
 }
 
-function voteFinding({ member, isSuspended, seen }: HomeEvidence, street: StreetTerms): Finding {
-  if (!member.isVoter) return isSuspended ? "unknown" : "absent";
-  if ((seen.absences ?? 0) > street.usualAbsences) return "present";
-  return seen.hasVoted ? "absent" : "unknown";
+function voteFinding(home: HomeEvidence, street: StreetTerms): Finding {
+  const { member, isSuspended, isOffline, reported, seen } = home;
+  if (!member.isVoter) return isSuspended || !street.isCurrent ? "unknown" : "absent";
+  if (reported?.blocker) return "present";
+
+  const isLeftOut = (seen.absences ?? 0) > street.usualAbsences;
+  if (street.isCurrent) return isLeftOut ? "present" : seen.votedAt === undefined ? "unknown" : "absent";
+  if (street.isBehind || isOffline) return "unknown";
+
+  // A standstill has no new certificates, so the last ones count unless the gateway itself reports that it can vote.
+  if (reported !== null) return "absent";
+  return isLeftOut ? "present" : "unknown";
 }
 
 function voteOf(home: HomeEvidence, street: StreetTerms): HomeReport["vote"] {
   if (!home.member.isVoter) return home.isSuspended ? "suspended" : "none";
-  if (home.isOffline) return "absent";
-  if (!street.isCurrent || home.seen.absences === undefined) return null;
-  return voteFinding(home, street) === "present" ? "absent" : "voting";
+  if (home.isOffline || voteFinding(home, street) === "present") return "absent";
+  return !street.isCurrent || home.seen.absences === undefined ? null : "voting";
 }

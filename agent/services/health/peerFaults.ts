@@ -1,5 +1,7 @@
 /** Finds the faults of the network and of the other gateways. */
 import type { StatusView } from "../../api/status.ts";
+import { CODES } from "../../codes/codes.ts";
+import { causeText } from "../../core/notVotingText.ts";
 import type { PresentPeer } from "../network/peerPresence.ts";
 import { type FoundFault, fault, someOf } from "./fault.ts";
 
@@ -14,6 +16,14 @@ export type PeerFacts = Pick<StatusView, "voters" | "reach"> & {
   readonly hasNetwork: boolean;
 };
 
+/** The inputs of {@link standstillAdvice}. */
+export type StandstillFacts = Pick<PeerFacts, "peers" | "shown"> & {
+  /** The faults of the other homes. */
+  readonly otherHomes: readonly FoundFault[];
+  /** True if this gateway cannot vote. */
+  readonly isBlocked: boolean;
+};
+
 /** A DHCP lease or a Wi-Fi reconnection takes less than this. */
 const NETWORK_MS = 12_000;
 /** A relay is tried again at least once in this time, and so is an automatic connection. */
@@ -23,11 +33,17 @@ const WARNINGS: Readonly<Record<string, number>> = {
   REACH_READINGS_LATE: 0,
   REACH_NEW_ADDRESS: NETWORK_MS,
   REACH_PORT_CLOSED: NETWORK_MS,
+  REACH_NO_IPV4: NETWORK_MS,
   REACH_DHT_AWAY: RETRY_MS,
+  REACH_DHT_SMALL: RETRY_MS,
   REACH_RELAY_AWAY: RETRY_MS,
   REACH_RELAY_SILENT: RETRY_MS,
   REACH_RELAY_NEEDED: RETRY_MS,
 };
+/** These notes wait too, because the links of a street that starts come up one after another. */
+const NOTES: Readonly<Record<string, number>> = { REACH_ONE_HOME: NETWORK_MS };
+/** These findings explain why no neighbour can be reached through another router. */
+const OWN_CAUSES = ["REACH_NO_IPV4", "REACH_DHT_AWAY", "REACH_DHT_SMALL"];
 const OWN_SIDE =
   "check this gateway's network cable and its router; if they work, ask the neighbours whether their gateways are running, and whether an address has changed (see docs/guides/add-a-home.md#when-an-address-changes)";
 const NEVER_REACHED =
@@ -48,6 +64,26 @@ export function peerFaults(facts: PeerFacts): readonly FoundFault[] {
     ...(awaited.length > 0 ? [fault("PEERS_CONNECTING", "info", { says })] : []),
     ...routeFaults(facts, awaited.length > 0),
   ];
+}
+
+/** Returns the advice for a standstill. It names each voter that is known not to vote, with its cause. */
+export function standstillAdvice({ peers, otherHomes, shown, isBlocked }: StandstillFacts): string {
+  const causeOf = ({ member, offlineMs }: PresentPeer): string | null => {
+    if (offlineMs !== null) return "offline";
+    const found = (wanted: string) =>
+      otherHomes.find(({ code, subject }) => code === wanted && subject === member.name);
+    if (found("NEIGHBOUR_CLOCK_WRONG")) return "its clock is wrong";
+    const notVoting = found("NEIGHBOUR_NOT_VOTING");
+    return notVoting ? causeText(notVoting.blocker) : null;
+  };
+  const others = peers.flatMap((peer) => {
+    const cause = peer.member.isVoter ? causeOf(peer) : null;
+    return cause === null ? [] : `${shown(peer.member.name)} (${cause})`;
+  });
+
+  const names = [...(isBlocked ? ["this gateway"] : []), ...others];
+  if (names.length === 0) return CODES.LEDGER_STANDS.next;
+  return `settlement needs a quorum, so restore the vote of ${someOf(names)}; the meters are still being read`;
 }
 
 function quorumFaults({ peers, voters, shown }: PeerFacts, isCutOff: boolean): readonly FoundFault[] {
@@ -72,7 +108,9 @@ function quorumFaults({ peers, voters, shown }: PeerFacts, isCutOff: boolean): r
 function offlineFaults(facts: PeerFacts, peer: PresentPeer, isCutOff: boolean): readonly FoundFault[] {
   const { member, offlineMs } = peer;
   if (offlineMs === null) return [];
-  const advice = !facts.hasTakenPart(peer) && facts.hasNetwork ? NEVER_REACHED : isCutOff ? OWN_SIDE : null;
+  const isNew = !facts.hasTakenPart(peer) && facts.hasNetwork;
+  const ownCause = facts.reach?.find(({ code }) => OWN_CAUSES.includes(code));
+  const advice = isNew ? (ownCause?.next ?? NEVER_REACHED) : isCutOff ? OWN_SIDE : null;
   return [
     fault("PEER_OFFLINE", "warning", {
       subject: member.name,
@@ -90,6 +128,8 @@ function routeFaults({ reach = [] }: PeerFacts, isConnecting: boolean): readonly
     const found = { code, part: "neighbours", subject, says, next } as const;
     const afterMs = WARNINGS[code];
     if (afterMs !== undefined) return [{ ...found, severity: "warning", ...(afterMs > 0 && { afterMs }) }];
-    return isConnecting ? [] : [{ ...found, severity: "info" }];
+    return isConnecting
+      ? []
+      : [{ ...found, severity: "info", ...(code in NOTES && { afterMs: NOTES[code] }) }];
   });
 }

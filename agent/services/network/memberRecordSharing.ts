@@ -68,6 +68,8 @@ type Neighbour = {
   announced: string;
   fetched: string;
   failures: number;
+  /** True if it has answered none of the last requests, and has sent none since. */
+  isRefusing: boolean;
 };
 
 const CHECK_MS = 5_000;
@@ -103,6 +105,11 @@ export class MemberRecordSharing<Content> {
 
   of(member: MemberId): Content | undefined {
     return this.#records.get(member);
+  }
+
+  /** Returns true if a connected neighbour seems not to know the protocol. */
+  isRefusedBy(peerId: string): boolean {
+    return this.#neighbours.get(peerId)?.isRefusing === true;
   }
 
   start(): void {
@@ -214,14 +221,14 @@ export class MemberRecordSharing<Content> {
     const limits = { timeoutMs: TIMEOUT_MS, maxAnswerBytes: this.#kind.maxBytes };
     const answer = await channel.ask(peerId, hashBytes(digest), limits).catch(() => null);
     if (answer === null && ++neighbour.failures < MAX_FAILURES) return;
-    Object.assign(neighbour, { told: digest, fetched: announced, failures: 0 });
+    Object.assign(neighbour, { told: digest, fetched: announced, failures: 0, isRefusing: answer === null });
     if (answer !== null) this.#merge(answer, peerId);
   }
 
   /** Answers a digest with all records, or with none if the neighbour has the same ones. */
   #answer({ peerId, bytes }: PeerRequest): Uint8Array | null {
     if (2 * bytes.length !== NO_DIGEST.length) return null;
-    this.#neighbour(peerId).announced = toHex(bytes);
+    Object.assign(this.#neighbour(peerId), { announced: toHex(bytes), isRefusing: false });
     return toHex(bytes) === this.#digest ? NO_RECORDS : this.#encoded;
   }
 
@@ -249,7 +256,13 @@ export class MemberRecordSharing<Content> {
   }
 
   #neighbour(peerId: string): Neighbour {
-    const unknown = { told: NO_DIGEST, announced: NO_DIGEST, fetched: NO_DIGEST, failures: 0 };
+    const unknown = {
+      told: NO_DIGEST,
+      announced: NO_DIGEST,
+      fetched: NO_DIGEST,
+      failures: 0,
+      isRefusing: false,
+    };
     const neighbour = this.#neighbours.get(peerId) ?? unknown;
     this.#neighbours.set(peerId, neighbour);
     return neighbour;

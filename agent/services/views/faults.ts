@@ -25,7 +25,7 @@ import type { InstallationWatch } from "../health/installationWatch.ts";
 import { concernsSilentInverter, meterFaults } from "../health/meterFaults.ts";
 import { meteringDifferenceFaults } from "../health/meteringDifference.ts";
 import { outboxFaults } from "../health/outboxFaults.ts";
-import { peerFaults } from "../health/peerFaults.ts";
+import { peerFaults, standstillAdvice } from "../health/peerFaults.ts";
 import { secondCopyFaults } from "../health/secondCopyFaults.ts";
 import { systemUpdateFaults, undoneUpdateFaults } from "../health/systemUpdateFaults.ts";
 import type { CounterChecks } from "../metering/counterChecks.ts";
@@ -34,6 +34,7 @@ import type { DisplayNameSharing } from "../network/displayNameSharing.ts";
 import type { Copies } from "../records/startCopies.ts";
 import type { RequestedRecovery } from "../recovery/requestedRecovery.ts";
 import type { Uploads } from "../region/onDemand.ts";
+import type { Blocker } from "../voting/votingBlockers.ts";
 import { admissionOf, withoutEffectsOfWaiting } from "./admissionNotices.ts";
 import type { UpdateResults } from "./followLastUpdate.ts";
 import { findingOf, type HomeFacts, judgeHomes } from "./homeViews.ts";
@@ -94,15 +95,9 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
   const timeZone = newestTariff(ledger.state.policies.map(({ policy }) => policy))?.timeZone;
   const times = { nowMs: clock.nowMs(), runningMs: clock.monotonicMs() - facts.startedAtMs, timeZone };
   const blockers = facts.votingRight.blockers();
+  const otherHomes = otherHomesFaults(facts, street);
   return withoutEffectsOfWaiting<FoundFault>(facts, [
-    ...blockers.map(({ code, because, next }) => ({
-      code,
-      severity: "error" as const,
-      part: partOf(code),
-      subject: null,
-      says: sentence(`this gateway is not voting: ${because()}`),
-      next,
-    })),
+    ...blockers.map(blockerFault),
     ...(blockers.some(({ code }) => code === "AMNESIA") ? rejoinFaults(facts, street) : []),
     ...(blockers.some(({ code }) => code === "DISK_SPACE_LOW") ? [] : diskFaults(facts)),
     ...(facts.recovery?.isDeclaredLost ? [fault("RECOVERY_DECLARED_LOST", "error")] : []),
@@ -120,7 +115,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
       ...(one.code === "NOT_ADMITTED" && acceptedNote(facts)),
     })),
     ...(clock.trust() === "peers" ? [fault("CLOCK_FROM_PEERS", "info")] : []),
-    ...ledgerFaults(street, times.nowMs),
+    ...ledgerFaults(facts, street, otherHomes),
     ...outboxFaults(facts.outbox.pending(), readingEveryMs(facts)),
     ...facts.adminKey.faults(),
     ...accountsFaults(facts),
@@ -129,8 +124,13 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...systemUpdateFaults(facts.update.system),
     ...undoneUpdateFaults(facts.update.undone),
     ...regionFaults(facts),
-    ...otherHomesFaults(facts),
+    ...otherHomes,
   ]);
+}
+
+function blockerFault({ code, because, next }: Blocker): FoundFault {
+  const says = sentence(`this gateway is not voting: ${because()}`);
+  return { code, severity: "error", part: partOf(code), subject: null, says, next };
 }
 
 function accountsFaults(facts: FaultFacts): readonly FoundFault[] {
@@ -174,11 +174,13 @@ function readingEveryMs({ ledger: { next }, enrolled }: FaultFacts): number {
   return next.genesis.intervalMs / Math.max(1, metered.length);
 }
 
-function otherHomesFaults(facts: FaultFacts): readonly FoundFault[] {
+function otherHomesFaults(facts: FaultFacts, { settlement, sync }: StreetStatus): readonly FoundFault[] {
+  const isStandstill = settlement.since !== null && settlement.waitsFor === undefined && sync.behindBy === 0;
+  const shown = (name: string) => shownName(name, facts.displayNames.all());
   const { street, homes } = judgeHomes(facts);
   return homes
     .filter(({ report }) => report.faults.length > 0 && report.gateway !== facts.enrolled.name)
-    .flatMap((home) => neighbourFaults(home, shownName(home.report.name, facts.displayNames.all()), street));
+    .flatMap((home) => neighbourFaults(home, shown(home.report.name), street, isStandstill));
 }
 
 function noticeFault({ code, says, next, subject }: NoticeView): FoundFault {
@@ -217,14 +219,18 @@ function diskFaults({ keeper: { room } }: FaultFacts): readonly FoundFault[] {
 }
 
 function ledgerFaults(
-  { settlement, sync }: Pick<StatusView, "settlement" | "sync">,
-  nowMs: number,
+  { clock, displayNames, votingRight }: FaultFacts,
+  { settlement, sync, peers }: StreetStatus,
+  otherHomes: readonly FoundFault[],
 ): readonly FoundFault[] {
   if (sync.behindBy > 0) return [fault("LEDGER_CATCHES_UP", "warning", { afterMs: BEHIND_MS })];
   if (settlement.waitsFor !== undefined)
     return [fault("LEDGER_AWAITS_HOMES", "warning", { afterMs: FETCH_MS })];
   if (settlement.since === null) return [];
-  return [fault("LEDGER_STANDS", "error", { lastedMs: nowMs - Date.parse(settlement.since) })];
+
+  const shown = (name: string) => shownName(name, displayNames.all());
+  const next = standstillAdvice({ peers, otherHomes, shown, isBlocked: votingRight.blockers().length > 0 });
+  return [fault("LEDGER_STANDS", "error", { next, lastedMs: clock.nowMs() - Date.parse(settlement.since) })];
 }
 
 function treasurerFaults({ treasurer, ledger, displayNames }: FaultFacts): readonly FoundFault[] {

@@ -15,7 +15,7 @@ import {
   ownErrorMs,
   type StreetTerms,
 } from "../health/homeFindings.ts";
-import type { VotingRight } from "../voting/votingRight.ts";
+import type { GatewayReports } from "../network/gatewayReports.ts";
 import { type NeighbourFacts, shownClock } from "./neighbourViews.ts";
 import { protocolVersionView, type StreetInfoFacts } from "./streetInfoView.ts";
 
@@ -24,7 +24,8 @@ export type HomeFacts = NeighbourFacts &
   StreetInfoFacts & {
     readonly clock: Pick<Clock, "nowMs" | "trust">;
     readonly blockWatch: Pick<BlockWatch, "of">;
-    readonly votingRight: Pick<VotingRight, "blockers">;
+    readonly gatewayReports: Pick<GatewayReports, "of">;
+    readonly isBehind: () => boolean;
   };
 
 /** An interval waits for its block during the grace period, and a recall can delay the block by another one. */
@@ -51,6 +52,7 @@ export function judgeHomes(
       isOutdated: outdated.includes(gateway.name),
       clock: peer === undefined ? null : shownClock(facts, peer),
       protocolVersion: stated.get(member.id) ?? null,
+      reported: member.point === undefined ? facts.gatewayReports.of(member) : null,
       last: lastReadingOf(state, member.id),
       seen: facts.blockWatch.of(member.id),
     };
@@ -77,23 +79,16 @@ export function findingOf(facts: HomeFacts, code: HomeFault, name: string | null
 }
 
 /** A gateway knows its own state before any block shows it. */
-function ownReport(
-  { clock, releases, votingRight }: HomeFacts,
-  report: HomeReport,
-  errorMs: number,
-): HomeReport {
-  const isBlocked =
-    votingRight.blockers().length > 0 && report.vote !== "none" && report.vote !== "suspended";
+function ownReport({ clock, releases }: HomeFacts, report: HomeReport, errorMs: number): HomeReport {
   return {
     ...report,
     isClockUnset: clock.trust() === "unsynchronised",
     protocolVersion: releases.newest,
     ...(errorMs !== 0 && { clockAheadMs: errorMs, faults: ["NEIGHBOUR_CLOCK_WRONG", ...report.faults] }),
-    ...(isBlocked && { vote: "absent" }),
   };
 }
 
-function termsOf({ ledger: { state, next }, clock, clocks }: HomeFacts): StreetTerms {
+function termsOf({ ledger: { state, next }, clock, clocks, isBehind }: HomeFacts): StreetTerms {
   const { intervalMs } = next.genesis;
   const voters = next.voters.voters.length;
   return {
@@ -102,6 +97,7 @@ function termsOf({ ledger: { state, next }, clock, clocks }: HomeFacts): StreetT
     nextInterval: state.nextInterval,
     timeZone: newestTariff(state.policies.map(({ policy }) => policy))?.timeZone ?? null,
     isCurrent: intervalAt(clock.nowMs(), intervalMs) - state.nextInterval <= MAX_UNSETTLED,
+    isBehind: isBehind(),
     mayOmitGenerator: isInForce("countedEnergy", next.genesis, state),
     // A certificate has the votes of a quorum, and the voters take turns. One more allows for a restart.
     usualAbsences: voters - quorum(voters) + 1,

@@ -4,6 +4,7 @@
  */
 import type { ReachView } from "../../api/status.ts";
 import { CODES, type Code } from "../../codes/codes.ts";
+import { OBSTACLE_CODES } from "../../codes/health.ts";
 import { addressAt, isPublicHost } from "../../core/membership/publicAddress.ts";
 import type { OpenedPort } from "../../ports/router.ts";
 import type { AutoConnectStatus, PeerLink, PeerStatus, RelayStatus } from "../../ports/transport.ts";
@@ -33,6 +34,8 @@ export type ReachFacts = {
   readonly announced?: readonly string[];
   /** Null or absent if automatic connections are off. */
   readonly autoConnect?: AutoConnectStatus | null;
+  /** The peer id of the neighbour through which alone this gateway reaches a quorum. */
+  readonly carrier?: string | null;
   /** The peer ids of the gateways that are offline. */
   readonly offline?: readonly string[];
   /** True if gateways are offline, and all of them have taken part before. The street's set-up is then not at fault. */
@@ -54,7 +57,7 @@ export function reachView(facts: ReachFacts): readonly ReachView[] {
   const routes = [...linkView(facts), ...routerView(facts)];
   const isAdvised = !facts.isOutage && causes.length === 0;
   const advised = isAdvised ? routes : routes.slice(0, 1).map((one) => ({ ...one, next: null }));
-  return [...causes, ...advised, ...relayView(facts), ...late];
+  return [...causes, ...advised, ...carrierView(facts), ...relayView(facts), ...late];
 }
 
 /** Returns true if the side that accepted a link has an open port. */
@@ -126,6 +129,7 @@ function isShared({ externalHost, ipv6Host }: OpenedPort): boolean {
 /** Says why automatic connections do not reach the gateways that are offline. */
 function autoConnectView({ autoConnect, offline = [], nameOf }: ReachFacts): readonly ReachView[] {
   if (!autoConnect || offline.length === 0) return [];
+  if (autoConnect.obstacle) return [withAdvice(OBSTACLE_CODES[autoConnect.obstacle])];
   if (autoConnect.dht === "unreachable" || autoConnect.dht === "no-nodes")
     return [withAdvice("REACH_DHT_AWAY")];
 
@@ -138,6 +142,15 @@ function autoConnectView({ autoConnect, offline = [], nameOf }: ReachFacts): rea
   if (blocked.length === 0) return [];
   const names = listed(blocked.map(({ peerId }) => nameOf(peerId)));
   return [withAdvice("REACH_RELAY_NEEDED", `The routers allow no automatic connection with ${names}.`)];
+}
+
+/** Without automatic connections, `REACH_ONE_DOOR` says this. A relay can replace a home that fails. */
+function carrierView(facts: ReachFacts): readonly ReachView[] {
+  const { autoConnect, carrier, nameOf } = facts;
+  if (!autoConnect || !carrier || workingRelays(facts) > 0) return [];
+  const subject = nameOf(carrier);
+  const text = `All traffic depends on ${subject}: this gateway reaches enough voters only through that home.`;
+  return [{ ...withAdvice("REACH_ONE_HOME", text), subject }];
 }
 
 /**

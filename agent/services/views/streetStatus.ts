@@ -18,6 +18,7 @@ import type { VotingRight } from "../voting/votingRight.ts";
 import { isThroughOpenPort, type Reachability, reachView } from "./reachView.ts";
 import { routesView } from "./routesView.ts";
 import { settlementView } from "./settlementView.ts";
+import { soleCarrier } from "./soleCarrier.ts";
 
 /** The inputs of {@link streetStatus}. */
 export type StreetFacts = {
@@ -73,7 +74,7 @@ export function streetStatus(facts: StreetFacts): StreetStatus {
   return {
     peers,
     voters: { total, quorum: quorum(total), connected },
-    reach: reachOf(facts, peers),
+    reach: reachOf(facts, peers, connected - quorum(total)),
     settlement: settlementView({
       context,
       state: ledger.state,
@@ -115,8 +116,9 @@ export function hasTakenPart({ members }: LedgerState, { member, wasOnline }: Pr
 }
 
 function reachOf(
-  { transport, addressBook, agreement, ledger, enrolled }: StreetFacts,
+  { transport, addressBook, agreement, ledger, enrolled, peerPresence }: StreetFacts,
   present: readonly PresentPeer[],
+  spareVoters: number,
 ) {
   const { roster } = ledger.next;
   const nameOf = (peerId: string) => roster.members.find((one) => one.peerId === peerId)?.name ?? peerId;
@@ -136,6 +138,7 @@ function reachOf(
     relays: transport.relays?.() ?? [],
     announced: addressBook.addressesOf(enrolled.id),
     autoConnect: transport.autoConnect?.() ?? null,
+    carrier: soleCarrier({ peers: present, listOf: (peerId) => peerPresence.listOf(peerId), spareVoters }),
     offline: [...away.keys()],
     isOutage: away.size > 0 && [...away.values()].every((one) => hasTakenPart(ledger.state, one)),
   });

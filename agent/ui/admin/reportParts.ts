@@ -1,7 +1,8 @@
-/** Describes the last reading, clock, protocol version and vote of a home in the user's language. */
+/** Describes the last reading, clock, release, protocol version and vote of a home in the user's language. */
 
 import type { HomeReport } from "../../api/homeReport.ts";
 import type { HomeFault } from "../../core/homeFaults.ts";
+import { reportedCause } from "../../core/reportedCause.ts";
 import { spanOf } from "../../core/spanText.ts";
 import { momentText } from "../admissionText.ts";
 import { number } from "../shared/format.ts";
@@ -15,7 +16,9 @@ const SAME_TIME_MS = 2_000;
 
 /** Returns the facts that are known about a home. A metering point has only a reading. */
 export function reportParts(report: HomeReport): readonly Part[] {
-  const { lastReadingAt, missing, protocolVersion: version, vote } = report;
+  const { lastReadingAt, missing, protocolVersion: version, vote, release, blocker } = report;
+  const cause = reportedCause(blocker);
+  const releaseText = release === undefined ? null : `edso ${release}`;
   const words = texts.report;
   const has = (code: HomeFault) => report.faults.includes(code);
   const reasons: Readonly<Record<string, string>> = words.missing;
@@ -29,8 +32,10 @@ export function reportParts(report: HomeReport): readonly Part[] {
       has("NEIGHBOUR_OUTDATED"),
     ],
     [report.name === report.gateway && vote && words.votes[vote], vote === "absent"],
+    [cause ? words.causes[cause] : (blocker ?? null), true],
+    [releaseText, false],
   ];
-  const usual = [words.clock.same, words.votes.voting, words.protocol(version ?? 0)];
+  const usual = [words.clock.same, words.votes.voting, words.protocol(version ?? 0), releaseText];
   return parts.flatMap(([text, isFault]) =>
     text ? { text, isFault, isUsual: !isFault && usual.includes(text) } : [],
   );

@@ -13,7 +13,8 @@ const MAX_CAUSES = 20;
 
 /**
  * Returns the state of every part, worst first. The region is a part only in a street that uploads to one. The
- * faults of other homes are left to the administration area, because this household cannot fix them.
+ * faults of other homes are left to the administration area, because this household cannot fix them, unless they
+ * stop the street.
  */
 export function healthOf({ health, region, uploads }: StatusView): readonly FindingView[] {
   const isUploading = region !== undefined || (uploads?.recipients.length ?? 0) > 0;
@@ -21,7 +22,7 @@ export function healthOf({ health, region, uploads }: StatusView): readonly Find
   const parts = shown.map((part) =>
     findingOfPart(
       part,
-      health.faults.filter((one) => one.part === part && !isHomeFault(one.code)),
+      health.faults.filter((one) => one.part === part && (!isHomeFault(one.code) || one.severity !== "info")),
     ),
   );
   return ORDER.flatMap((wanted) => parts.filter(({ state }) => state === wanted));
@@ -58,7 +59,8 @@ function findingOfPart(part: FindingView["part"], faults: readonly FaultView[]):
 }
 
 /** An error that ends by itself is only unusual, because `bad` asks the household to act. */
-function causeOf({ code, says, next, severity, subject, since }: FaultView): FindingView["causes"][number] {
+function causeOf(fault: FaultView): FindingView["causes"][number] {
+  const { code, says, next, severity, subject, since, blocker } = fault;
   const state = severity === "error" && needsNoAction({ next }) ? "unusual" : STATES[severity];
-  return { code, what: says.replace(/\.$/, ""), next, state, subject, since };
+  return { code, what: says.replace(/\.$/, ""), next, state, subject, since, ...(blocker && { blocker }) };
 }

@@ -170,12 +170,16 @@ function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
 }
 
 /** Returns who has computed the newest block, who has confirmed it, and who is online. */
-function agreementOf({ office, ledger, neighbours, confirmedBy }: StatusView) {
+function agreementOf({ office, ledger, neighbours, homes, confirmedBy }: StatusView) {
   const isDsoReplacement = office?.mandate.kind === "recall";
   const isJustElected = isDsoReplacement && office.sinceHeight === ledger.height;
+  const releases = new Map(homes.map(({ name, release }) => [name, release]));
   return {
     dso: office?.dsoName ?? null,
-    neighbours: neighbours.map(({ name, state }) => ({ name, isOnline: state !== "away" })),
+    neighbours: neighbours.map(({ name, state }) => {
+      const release = releases.get(name);
+      return { name, isOnline: state !== "away", ...(release && { release }) };
+    }),
     confirmedBy,
     ...(isDsoReplacement && { isDsoReplacement }),
     ...(isJustElected && { recallVotes: office.mandate.signedBy.length }),

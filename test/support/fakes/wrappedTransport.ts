@@ -7,6 +7,7 @@ export function wrappedTransport(transport: Transport, changes: Partial<Transpor
     maxAnswerBytes: transport.maxAnswerBytes,
     ...(transport.surplusTopic && { surplusTopic: transport.surplusTopic }),
     ...(transport.uploadNoticeChannel && { uploadNoticeChannel: transport.uploadNoticeChannel }),
+    ...(transport.gatewayReportChannel && { gatewayReportChannel: transport.gatewayReportChannel }),
     ...(transport.recoveryChannel && { recoveryChannel: transport.recoveryChannel }),
     start: (validate) => transport.start(validate),
     stop: () => transport.stop(),

@@ -470,7 +470,7 @@ export const LAYERS: readonly RegExp[] = [
   /^agent\/(base|codes|files|input|config|ports|api|history|app|services|composition|demo\/(play|site|street)|rewind|web|ui|region)\//,
   /^agent\/cli\/(program|commandEntry|commands|moneyCommands|overview|lazyObject)\.ts$/,
   /^agent\/cli\/(shared|accounts|bankImport|records|field|manual|proof|gateway|meter|ledger|statement|market|tariff|admin|backup|site|street|update|board|demo|estimate|community|council|grid|surplus)\//,
-  /^agent\/core\/(errors|units|bytes|integers|codec|hash|portableSha256|signature|sealing|verdict|homeFaults|spanText|healthReport)\.ts$/,
+  /^agent\/core\/(errors|units|bytes|integers|codec|hash|portableSha256|signature|sealing|verdict|homeFaults|notVotingText|reportedCause|spanText|healthReport)\.ts$/,
   /^agent\/core\/(council|forecast|installation|metering|records|market|grid|site|surplus|membership|consensus|ledger|wire|region|exchange)\//,
   /^agent\/adapters\/(clock|machine|metrics|notifications|fleet|homeAssistant|evcc|router|transport|signer|journal|store|rings|records|region|prices|log|http|systemd|mdns|outbound)\//,
   /^firmware-config\/(boards|bootPartition|main)\.ts$/,

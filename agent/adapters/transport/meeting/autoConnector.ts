@@ -22,11 +22,19 @@ const UNUSED_MS = 20_000;
 /** The known nodes change slowly, and each write wears the SD card. */
 const KEEP_NODES_MS = 86_400_000;
 const SELF_TEST_MS = 30_000;
+/**
+ * A punch needs the responses of this many nodes to judge a router.
+ *
+ * @source hyperdht 6.34.0, lib/nat.js
+ */
+const MIN_NODES = 3;
 
 /** Options of {@link AutoConnector}. */
 export type AutoConnectorOptions = {
   /** Each node as `host:port`. If there is neither a node nor a default, the connector sends nothing. */
   readonly bootstrapNodes?: readonly string[] | undefined;
+  /** Returns true if the computer is on a network, but has no IPv4 address. */
+  readonly hasOnlyIpv6?: () => boolean;
   readonly store: AddressStore;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -68,7 +76,8 @@ export class AutoConnector {
 
   status(): Omit<AutoConnectStatus, "failures"> {
     const isFindable = this.#state === "reachable" && this.#dht?.isFindable === true;
-    return { dht: this.#state, isSymmetric: this.#dht?.isSymmetric ?? this.#isSymmetric, isFindable };
+    const isSymmetric = this.#dht?.isSymmetric ?? this.#isSymmetric;
+    return { dht: this.#state, isSymmetric, isFindable, ...this.#obstacleIn(this.#state) };
   }
 
   /**
@@ -149,12 +158,14 @@ export class AutoConnector {
         cancel = this.#options.clock.after(SELF_TEST_MS, () => resolve(false));
       }),
     ]);
-    const { dht, isSymmetric } = this.status();
+    const { dht: state, isSymmetric } = this.status();
+    const dht = isFindable || state === "reachable" ? "reachable" : "unreachable";
+    const obstacle = this.#obstacleIn(dht);
 
     cancel();
     this.#users -= 1;
     await this.stop();
-    return { dht: isFindable || dht === "reachable" ? "reachable" : "unreachable", isSymmetric, isFindable };
+    return { dht, isSymmetric, isFindable, ...obstacle };
   }
 
   /** Closes every socket, including those of open connections. The next use starts the connector again. */
@@ -167,6 +178,14 @@ export class AutoConnector {
     if (this.#state !== "no-nodes") this.#state = "unused";
     await (await starting)?.dht.destroy();
     await this.#kept;
+  }
+
+  #obstacleIn(state: AutoConnectStatus["dht"]): Pick<AutoConnectStatus, "obstacle"> {
+    if (state === "unreachable" && this.#options.hasOnlyIpv6?.()) return { obstacle: "no-ipv4" };
+
+    // The library forgets every node during an outage, which says nothing about the DHT's size.
+    const nodes = state === "reachable" ? (this.#dht?.knownNodes().length ?? 0) : 0;
+    return nodes > 0 && nodes < MIN_NODES ? { obstacle: "few-nodes" } : {};
   }
 
   /** Starts or resumes the DHT node. Returns null if there are no nodes to ask, or if the library cannot run. */

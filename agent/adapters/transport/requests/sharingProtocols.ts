@@ -6,6 +6,8 @@ export const SHARING_PROTOCOLS = {
   streetName: "/edso/street-name/1",
   /** @source docs/reference/protocol/mismatch-reports.md */
   mismatches: "/edso/mismatches/1",
+  /** @source docs/reference/protocol/gateway-reports.md */
+  gatewayReports: "/edso/gateway-reports/1",
   /** @source docs/reference/protocol/upload-notices.md */
   uploadNotices: "/edso/upload-notices/1",
   /** @source docs/reference/protocol/recovery-requests.md */

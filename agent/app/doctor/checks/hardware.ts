@@ -3,6 +3,7 @@ import type { Finding } from "../../../api/diagnostics.ts";
 import type { DiskProbe, MeterProbe, PortProbe, ProbeView } from "../../../api/selftest.ts";
 import type { StatusView } from "../../../api/status.ts";
 import { codeText } from "../../../codes/codes.ts";
+import { OBSTACLE_CODES } from "../../../codes/health.ts";
 import type { Config } from "../../../config/settings/schema.ts";
 import type { Supervision, Watchdog } from "../../../ports/machine.ts";
 import { meterInStatus } from "./configuredMeter.ts";
@@ -168,7 +169,7 @@ export function checkAutoConnect({ autoConnect }: Pick<ProbeView, "autoConnect">
   const { ok, unknown, warn } = findingsOf("connect");
   if (autoConnect === undefined) return unknown("not checked, because automatic connections are off");
 
-  const { dht, isFindable, isSymmetric } = autoConnect;
+  const { dht, isFindable, isSymmetric, obstacle } = autoConnect;
   if (dht === "no-nodes")
     return warn(
       "REACH_DHT_AWAY",
@@ -181,6 +182,7 @@ export function checkAutoConnect({ autoConnect }: Pick<ProbeView, "autoConnect">
       "this system cannot load the native modules of automatic connections",
       "use a 64-bit system with glibc 2.33 or later, such as Debian 12, or use an open port or a relay",
     );
+  if (obstacle) return warn(OBSTACLE_CODES[obstacle]);
   if (dht === "unreachable") return warn("REACH_DHT_AWAY", "the DHT does not respond");
   if (!isFindable) return warn("REACH_DHT_AWAY", "the DHT responds, but this gateway cannot be found in it");
   if (isSymmetric)

@@ -4,7 +4,7 @@ import type { Finding } from "../../../api/diagnostics.ts";
 import type { StatusView } from "../../../api/status.ts";
 import { isPublicHost } from "../../../core/membership/publicAddress.ts";
 import type { Machine } from "../../../ports/machine.ts";
-import { clockText, faultText, localTime, regionText, votersText } from "../statusText.ts";
+import { clockText, faultText, localTime, regionText, releasesText, votersText } from "../statusText.ts";
 import { findingsOf } from "./finding.ts";
 
 type Neighbour = NonNullable<StatusView["neighbours"]>[number];
@@ -42,8 +42,15 @@ export function agentFindingsOf(status: StatusView): readonly Finding[] {
   }));
 }
 
-/** Describes the clock. Like the next two, this finding is replaced by any fault that the agent reports. */
+/** Names the neighbours' releases. It is not under `peers`, where a lost quorum replaces every passed finding. */
+export function checkReleases(status: StatusView | null): readonly Finding[] {
+  const releases = status && releasesText(status);
+  return releases ? [findingsOf("agent").ok(`neighbours: ${releases}`)] : [];
+}
+
+/** Describes the clock, unless the agent warns of it. */
 export function checkClock(status: StatusView): readonly Finding[] {
+  if (status.health.faults.some(({ part, severity }) => part === "clock" && severity !== "info")) return [];
   return [findingsOf("clock").ok(`${clockText(status)}, ${localTime(status.now)}`)];
 }
 

@@ -68,6 +68,7 @@ export const de: typeof en = {
     behind: (span) => `Uhr geht ${span} nach`,
     protocol: (version) => `Protokollversion ${version}`,
     outdated: (version) => `Protokollversion ${version} ist zu alt`,
+    causes: { diskFull: "SD-Karte ist voll", diskFailing: "SD-Karte ist fehlerhaft", update: "Braucht ein Update", cloned: "Ein zweites Gateway hat seinen Schlüssel verwendet", recovery: "Wartet auf eine Wiederherstellung", rejoining: "Wurde wiederhergestellt oder aktualisiert" },
     votes: { voting: "Bestätigt den Handel der Gemeinschaft", absent: "Bestätigt den Handel nicht", suspended: "Ist vom Bestätigen des Handels ausgesetzt", none: "Nimmt am Bestätigen des Handels nicht teil" },
   },
   gaps: {

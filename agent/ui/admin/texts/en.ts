@@ -71,6 +71,7 @@ export const en = {
     behind: (span: string) => `Clock is ${span} behind`,
     protocol: (version: number) => `Protocol version ${version}`,
     outdated: (version: number) => `Protocol version ${version} is too old`,
+    causes: { diskFull: "SD card is full", diskFailing: "SD card is failing", update: "Needs an update", cloned: "A second gateway has used its key", recovery: "Waits for a recovery", rejoining: "Was restored or updated" },
     votes: { voting: "Confirms the street’s trades", absent: "Does not confirm trades", suspended: "Is suspended from confirming trades", none: "Takes no part in confirming trades" },
   },
   gaps: {

@@ -59,6 +59,9 @@ function Health({ status }: StatusProps): VNode {
       since,
     ].join(" "),
   );
+  const releases = (status.home?.neighbours ?? []).flatMap(({ name, release }) =>
+    release ? `${name}: edso ${release}` : [],
+  );
   return (
     <>
       <Head screen="health" />
@@ -86,7 +89,7 @@ function Health({ status }: StatusProps): VNode {
       <details>
         <summary>{texts.installer}</summary>
         <p class="quiet">{texts.summary}</p>
-        <code lang="en">{[`edso ${status.home?.version ?? ""}`, ...lines].join("\n")}</code>
+        <code lang="en">{[`edso ${status.home?.version ?? ""}`, ...lines, ...releases].join("\n")}</code>
         <LinkButton href="#code=" text={t.door.installer} />
       </details>
     </>

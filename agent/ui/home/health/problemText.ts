@@ -2,6 +2,7 @@
 
 import type { HomeView } from "../../../api/household/now.ts";
 import { shownName } from "../../../core/membership/displayName.ts";
+import { reportedCause } from "../../../core/reportedCause.ts";
 import { isolateName } from "../../shared/format.ts";
 import { locale } from "../../shared/locale.ts";
 import type { HealthTexts } from "../texts/enHealth.ts";
@@ -31,10 +32,10 @@ export function problemText(
   const isCutOff = problem.kind === "tooFew" && home?.voters.connected === 1;
   const about = problem.kind === "newAddress" ? "address" : isOffline ? "offline" : "concerns";
   const text = texts.problems[isCutOff ? "cutOff" : problem.kind];
-  const election = electionText(problem, home, texts);
+  const detail = electionText(problem, home, texts) ?? causesText(problem, home, texts);
   return {
     ...text,
-    means: election === null ? text.means : `${election} ${text.means}`,
+    means: detail === null ? text.means : `${detail} ${text.means}`,
     screen: isCutOff ? "settings/address" : problem.screen,
     about: list && texts[about](list),
   };
@@ -51,6 +52,16 @@ function electionText(problem: Problem, home: Home | null, { dso }: HealthTexts)
   return home.isDsoReplacement ? dso.elected(name) : null;
 }
 
+/** Says why each neighbour does not vote. */
+function causesText({ kind, causes }: Problem, home: Home | null, { notVoting }: HealthTexts): string | null {
+  if (kind !== "neighbourNotVoting") return null;
+  const sentences = causes.slice(0, MAX_NAMES).map(({ subject, blocker }) => {
+    const name = isolateName(shownName(subject ?? "", home?.displayNames));
+    return notVoting[reportedCause(blocker) ?? "unknown"](name);
+  });
+  return sentences.join(" ");
+}
+
 /** A meter's subject is a metering point, or a role that is followed by its place. Other subjects are technical. */
 function subjectLabels(
   code: string,
@@ -58,7 +69,8 @@ function subjectLabels(
   home: Home | null,
   { meters }: HealthTexts,
 ): readonly string[] {
-  if (/^(PEER|NEIGHBOUR)_/.test(code)) return [isolateName(shownName(subject, home?.displayNames))];
+  if (/^(PEER_|NEIGHBOUR_|REACH_ONE_HOME)/.test(code))
+    return [isolateName(shownName(subject, home?.displayNames))];
   if (code === "REACH_NEW_ADDRESS") return [subject];
   if (!code.startsWith("METER_")) return [];
   const [name = ""] = subject.split(",");

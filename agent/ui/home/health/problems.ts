@@ -67,6 +67,7 @@ const KINDS = {
   outboxFull: { codes: "OUTBOX_FULL" },
   tooFew: { codes: "PEERS_TOO_FEW", screen: "admin/recovery" },
   standstill: { codes: "LEDGER_STANDS", screen: "admin/recovery" },
+  neighbourNotVoting: { codes: "NEIGHBOUR_NOT_VOTING" },
   awaitsHomes: { codes: "LEDGER_AWAITS_HOMES" },
   outboxFilling: { codes: "OUTBOX_FILLING" },
   searching: { codes: "NEIGHBOURS_UNKNOWN", screen: "backup" },
@@ -84,9 +85,12 @@ const KINDS = {
   newAddress: { codes: "REACH_NEW_ADDRESS", screen: "settings/automatic" },
   portClosed: { codes: "REACH_PORT_CLOSED", screen: "settings/automatic" },
   relayNeeded: { codes: "REACH_RELAY_NEEDED", screen: "settings/relay" },
+  noIpv4: { codes: "REACH_NO_IPV4" },
+  dhtSmall: { codes: "REACH_DHT_SMALL" },
   dhtAway: { codes: "REACH_DHT_AWAY" },
   noRoute: { codes: "REACH_NOBODY REACH_NEAR", screen: "settings/automatic" },
   oneRoute: { codes: "REACH_ONE_DOOR", screen: "settings/automatic" },
+  oneHome: { codes: "REACH_ONE_HOME", screen: "settings/relay" },
   port: { codes: "REACH_PORT_REFUSED REACH_PORT_SILENT REACH_SHARED_ADDRESS", screen: "settings/automatic" },
   enrolment: { codes: "ENROLMENT_DIFFERS" },
   changeRefused: { codes: "CHANGE_REFUSED", screen: "changes" },
@@ -147,7 +151,7 @@ const KIND_OF_CODE = new Map(
 );
 const NOT_CONNECTED = ["network", "notAdmitted", "tooFew", "offline"] as const;
 /** The known reasons for which running neighbours cannot be reached. */
-const CUT_OFF = ["newAddress", "portClosed", "relayNeeded"] as const;
+const CUT_OFF = ["newAddress", "portClosed", "relayNeeded", "noIpv4", "dhtSmall"] as const;
 const NOT_STORED = ["diskFull", "diskFailing"] as const;
 
 /** The problems that each problem can follow from, most likely first. */
@@ -157,6 +161,7 @@ const FOLLOWS: Readonly<Partial<Record<Kind, readonly Kind[]>>> = {
   clock: ["network"],
   admission: ["network"],
   quorumLost: ["network", "recovery"],
+  neighbourNotVoting: ["recovery", "quorumLost"],
   tooFew: ["network", "notAdmitted", ...CUT_OFF],
   standstill: [
     "network",
@@ -179,6 +184,7 @@ const FOLLOWS: Readonly<Partial<Record<Kind, readonly Kind[]>>> = {
   readingsLate: ["network", "clock", "clockWrong", "adapter", "meterSilent", "meterOther", "relay"],
   noRoute: NOT_CONNECTED,
   oneRoute: NOT_CONNECTED,
+  oneHome: ["network", "notAdmitted", "tooFew"],
   port: [...NOT_CONNECTED, "noRoute", "oneRoute"],
   connecting: NOT_CONNECTED,
   changeStuck: ["tooFew", "standstill", "recovery"],

@@ -14,6 +14,7 @@ import {
   peerIdAt,
   withMeetingStreet,
 } from "../../../support/network/meetingStreet.ts";
+import { privateDht } from "../../../support/network/privateDht.ts";
 import { seedOf } from "../../../support/network/transportStreet.ts";
 import { withoutPasses } from "../../../support/network/withoutPasses.ts";
 
@@ -166,5 +167,20 @@ test("the self-test finds its own key, and stores nothing", () =>
     await dht.stop();
     assert.equal(await selfTest(), { dht: "unreachable", isSymmetric: null, isFindable: false });
   }));
+
+test("the self-test names a DHT of two nodes, and a computer that has only IPv6", async () => {
+  const dht = await privateDht({ hosts: ["127.0.0.1", "127.0.0.1"] });
+  const options = {
+    ...dht,
+    store: memoryStore(),
+    clock: liveClock,
+    logger: eventLog(),
+    hasOnlyIpv6: () => true,
+  };
+
+  const small = await new AutoConnector(options).selfTest().finally(dht.stop);
+  const unreachable = await new AutoConnector(options).selfTest();
+  assert.equal([small.obstacle, unreachable.obstacle], ["few-nodes", "no-ipv4"]);
+});
 
 test.run();

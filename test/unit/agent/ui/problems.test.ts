@@ -126,6 +126,17 @@ test("an offline home's problem tells of the DSO's election, unless the street c
   assert.not.match(means({ dso: "oak-2" }, ["error", "PEERS_TOO_FEW"]), "DSO");
 });
 
+test("German says why a neighbour holds the street up, and which home carries it", () => {
+  const home = { voters: { total: 4, connected: 3 }, displayNames: {} };
+  const [fault] = healthWith(["warning", "NEIGHBOUR_NOT_VOTING", "oak-2"]).faults;
+  const health = { verdict: "warning", faults: [{ ...fault!, blocker: "DISK_SPACE_LOW" }] } as const;
+  const [notVoting] = problemsOf(healthOf({ ...statusAt(7), health }));
+  const [oneHome] = problemsWith(["info", "REACH_ONE_HOME", "oak-4"]);
+
+  assert.match(problemText(notVoting!, home, deHealth).means, /^Die SD-Karte von \W?oak-2\W? ist voll\./);
+  assert.match(problemText(oneHome!, home, deHealth).about, "oak-4");
+});
+
 test("German names the homes and meters that a problem concerns", () => {
   const home = {
     voters: { total: 4, connected: 2 },

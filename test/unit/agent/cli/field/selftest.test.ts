@@ -140,6 +140,11 @@ const CASES: readonly (readonly [string, Case])[] = [
   ["warn connect REACH_DHT_AWAY", { probe: { autoConnect: { ...FINDABLE, dht: "no-nodes" } } }],
   ["warn connect REACH_DHT_AWAY", { probe: { autoConnect: { ...FINDABLE, dht: "not-started" } } }],
   ["warn connect REACH_DHT_AWAY", { probe: { autoConnect: { ...FINDABLE, isFindable: false } } }],
+  ["warn connect REACH_DHT_SMALL", { probe: { autoConnect: { ...FINDABLE, obstacle: "few-nodes" } } }],
+  [
+    "warn connect REACH_NO_IPV4",
+    { probe: { autoConnect: { ...FINDABLE, dht: "unreachable", obstacle: "no-ipv4" } } },
+  ],
   ["warn connect REACH_RELAY_NEEDED", { probe: { autoConnect: { ...FINDABLE, isSymmetric: true } } }],
 ];
 

@@ -50,6 +50,14 @@ test("a restored gateway does not need attention, and the street has the name th
   assert.match(await run("AMNESIA", "LEDGER_STANDS"), "needs attention: 1 error.");
 });
 
+test("a clock that the agent warns of is not called synchronised", async () => {
+  for (const code of ["CLOCK_APART", "CLOCK_BEFORE_LEDGER"] as const) {
+    const status = { ...statusAt(7), clock: "synchronised" as const, health: healthWith(["warning", code]) };
+    const { out } = await edso(["status", "--socket", "x"], { agentClient: answering(status, []) });
+    assert.match(out, /^ {2}clock +(differs from|earlier than) the /m);
+  }
+});
+
 test("prints the agent's status as it is with --json", async () => {
   const asked: string[] = [];
   const run = await edso(["status", "--socket", "/run/x.sock", "--json"], {

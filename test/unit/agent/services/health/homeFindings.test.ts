@@ -14,7 +14,7 @@ const QUARTER_MS = 900_000;
 const INVERTER = { serial: "1", role: "generation", fuel: "solar" } as const;
 const METER = { serial: "2", role: "consumption", fuel: null } as const;
 const MEMBER = { name: "oak-2", meters: [INVERTER, METER], isVoter: true };
-const SEEN = { generatorUnreadFrom: null, absences: 0, hasVoted: true };
+const SEEN = { generatorUnreadFrom: null, absences: 0, votedAt: 1 };
 
 /** Returns the interval that begins at an hour of Berlin's winter time, counted from a midnight. */
 const at = (hour: number) => intervalIndex(Date.parse("2027-01-10T00:00+01:00") / QUARTER_MS + 4 * hour);
@@ -27,6 +27,7 @@ const STREET: StreetTerms = {
   nextInterval: at(12),
   timeZone: "Europe/Berlin",
   isCurrent: true,
+  isBehind: false,
   mayOmitGenerator: true,
   usualAbsences: 3,
   ownAheadMs: 0,
@@ -38,6 +39,7 @@ const HOME: HomeEvidence = {
   isOffline: false,
   isSuspended: false,
   isOutdated: false,
+  reported: null,
   clock: 4,
   protocolVersion: 6,
   ...missed(0),
@@ -70,7 +72,7 @@ const CASES: readonly (readonly [string, Partial<HomeEvidence>, Partial<StreetTe
   ["a night in a street whose readings need the inverter", TIMED_OUT, { ...MORNING, mayOmitGenerator: false }, "?NO_READINGS"],
   ["a voter that waits for its turn", seen({ absences: 3 }), {}, ""],
   ["a voter that has missed its turn", seen({ absences: 4 }), {}, "!NOT_VOTING"],
-  ["a guest", { member: { ...MEMBER, isVoter: false }, ...seen({ hasVoted: false }) }, {}, ""],
+  ["a guest", { member: { ...MEMBER, isVoter: false }, ...seen({ votedAt: undefined }) }, {}, ""],
   ["a suspended voter", { member: { ...MEMBER, isVoter: false }, isSuspended: true }, {}, "?NOT_VOTING"],
   ["an offline home", { ...STOPPED, isOffline: true, clock: null, protocolVersion: null }, {}, "?CLOCK_WRONG ?OUTDATED ?NO_READINGS ?NOT_VOTING"],
   ["a wrong clock and its effects", { ...STOPPED, clock: -20_000 }, {}, "!CLOCK_WRONG ?NO_READINGS ?NOT_VOTING"],
@@ -78,7 +80,10 @@ const CASES: readonly (readonly [string, Partial<HomeEvidence>, Partial<StreetTe
   ["two clocks that are each a little wrong", { clock: -15_000 }, { ownAheadMs: 10_000 }, ""],
   ["this gateway's own wrong clock", { clock: 60_000 }, { ownAheadMs: -60_000 }, "?CLOCK_WRONG"],
   ["an outdated gateway and its effect", { isOutdated: true, ...seen({ absences: 40 }) }, {}, "!OUTDATED ?NOT_VOTING"],
-  ["a ledger that lacks recent blocks", STOPPED, { isCurrent: false }, "?OUTDATED ?NO_READINGS ?GENERATOR_UNREAD ?NOT_VOTING"],
+  ["a ledger that lacks recent blocks", STOPPED, { isCurrent: false, isBehind: true }, "?OUTDATED ?NO_READINGS ?GENERATOR_UNREAD ?NOT_VOTING"],
+  ["a voter that was left out before a standstill", STOPPED, { isCurrent: false }, "?OUTDATED ?NO_READINGS ?GENERATOR_UNREAD !NOT_VOTING"],
+  ["that voter once it reports no blocker", { ...STOPPED, reported: { release: "1", blocker: null } }, { isCurrent: false }, "?OUTDATED ?NO_READINGS ?GENERATOR_UNREAD"],
+  ["a voter that reports a blocker", { reported: { release: "1", blocker: "DISK_SPACE_LOW" } }, {}, "!NOT_VOTING"],
 ];
 
 for (const [title, home, street, expected] of CASES)

@@ -11,7 +11,7 @@ test("the finding of one home judges no other home", () => {
   const judged: unknown[] = [];
   const of: HomeFacts["blockWatch"]["of"] = (member) => {
     judged.push(context.roster.byId.get(member)?.name);
-    return { hasVoted: true };
+    return { votedAt: 1 };
   };
   const facts = {
     ledger: { state: genesisState(context), next: context },
@@ -20,6 +20,8 @@ test("the finding of one home judges no other home", () => {
     peerPresence: { peers: () => [] },
     releases: { newest: 6, hinted: 0, stated: () => new Map() },
     blockWatch: { of },
+    gatewayReports: { of: () => null },
+    isBehind: () => false,
   } as unknown as HomeFacts;
   assert.equal([findingOf(facts, "NEIGHBOUR_NOT_VOTING", "dep2"), judged], ["absent", ["dep2"]]);
 });

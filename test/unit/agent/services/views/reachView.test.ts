@@ -160,6 +160,22 @@ test("says that only a relay can help if the routers block a neighbour that no o
     assert.is(other?.code, "REACH_NOBODY");
 });
 
+test("names a missing IPv4 address or too small a DHT, in place of the advice on routers", () => {
+  const adviceOf = (autoConnect: Partial<AutoConnectStatus>) => {
+    const more = { offline: ["anna"], autoConnect: { ...AUTOMATIC, ...autoConnect } };
+    return viewOf([null], undefined, 0, [], more).flatMap(({ code, next }) => (next === null ? [] : code));
+  };
+  assert.equal(adviceOf({ dht: "unreachable", obstacle: "no-ipv4" }), ["REACH_NO_IPV4"]);
+  assert.equal(adviceOf({ obstacle: "few-nodes" }), ["REACH_DHT_SMALL"]);
+});
+
+test("names the home that carries all automatic connections, unless a relay can replace it", () => {
+  const lastOf = (relays: ReachFacts["relays"]) =>
+    viewOf([PUNCHED, null, null], undefined, 0, relays, { autoConnect: AUTOMATIC, carrier: "anna" }).at(-1);
+  assert.equal([lastOf([])?.code, lastOf([])?.subject], ["REACH_ONE_HOME", "anna"]);
+  assert.is(lastOf([{ address: OLD_ADDRESS, hasPlace: true, isSilent: false }])?.code, "REACH_THROUGH");
+});
+
 function viewOf(
   links: readonly (PeerLink | null)[],
   door: ReachFacts["reachability"] = { isProven: false, opened: null },
