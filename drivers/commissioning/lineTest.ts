@@ -32,8 +32,11 @@ const LONGEST_SILENCE_MS = 30_000;
 const AWAKE_ANSWERS = 3;
 /** How long to listen to the bus before sending anything. */
 const LISTEN_MS = 500;
-/** Unit ids to try when the requested one does not respond. */
-const OTHER_UNIT_IDS: readonly number[] = Array.from({ length: 16 }, (_, index) => index + 1);
+/**
+ * Unit ids to try when the requested one does not respond. RS-485 allows 32 devices on a segment, and all 247 ids
+ * would take more than half a minute.
+ */
+export const OTHER_UNIT_IDS: readonly number[] = Array.from({ length: 32 }, (_, index) => index + 1);
 /**
  * Response timeout while searching for another unit id or setting. Meters respond within tens of
  * milliseconds.

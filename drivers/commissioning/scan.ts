@@ -246,9 +246,22 @@ async function identify(probe: WireProbe, address: GarbledAddress, progress: Pro
   const isUncertain = lostReads > 0 && identification.kind !== "named";
   for (const names of namesOf(identification)) {
     const found = { ...address, ...names, ...(isUncertain && { hint: NOISE_HINT }) };
+    if (progress.devices.some((earlier) => isSameDevice(earlier, found))) continue;
+
     progress.devices.push(found);
     progress.options.onFound(found);
   }
+}
+
+/**
+ * Recognises a device that has already responded with other settings. Some devices ignore the parity, and a
+ * pseudo-terminal ignores the baud rate as well. Two meters that share a unit id differ in model or serial number.
+ */
+function isSameDevice(earlier: FoundDevice, found: FoundDevice): boolean {
+  if (earlier.unitId !== found.unitId || hasSameSettings(earlier.settings, found.settings)) return false;
+  if (earlier.meterSerial !== found.meterSerial || `${earlier.definitions}` !== `${found.definitions}`)
+    return false;
+  return found.meterSerial !== null || earlier.settings.baudRate === found.settings.baudRate;
 }
 
 function noteGarbled(address: GarbledAddress, { garbled }: Progress): void {

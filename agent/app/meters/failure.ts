@@ -21,6 +21,9 @@ export type LineSettings = Pick<MeterTarget, "parity" | "stopBits"> & {
 /** Advice for a serial bus that does not respond with any settings, which points to the wiring. */
 const SILENT_LINE =
   "no response: swap A and B (manufacturers label them differently), check the meter's power and cable, and check that this is the right port";
+/** The range is that of `OTHER_UNIT_IDS` in drivers/commissioning/lineTest.ts. */
+const UNTRIED_UNITS =
+  "the meter may also have another unit id: this test tried 1 to 32, and `edso meter scan` tries all";
 
 const OTHER_MASTER = findingText({ kind: "other-master", weight: "fatal" });
 /** The cause and the remedy for a bus with another master. */
@@ -98,7 +101,7 @@ export function hintOf(
     case "works-sometimes":
       return `the meter responds only to some requests: ${connectionAdvice("METER_UNRELIABLE", port)}`;
     case "other-unit":
-      return `unit ${unitId} does not respond, but ${unitText(verdict.unitIds)}: change the unit id in the configuration, or set the meter to ${unitId}`;
+      return `unit ${unitId} does not respond, but ${unitText(verdict.unitIds)}: change the unit id in the configuration, or set the meter to ${unitId}; ${UNTRIED_UNITS}`;
     case "other-settings":
       return `the meter responds at ${lineSettings(verdict.settings)}: use these settings for the bus, or change the meter's`;
     case "garbled":
@@ -106,9 +109,11 @@ export function hintOf(
       return "bytes arrive, but no valid frame: two meters may share a unit id, the bus may be noisy or a terminator may be missing; also check the baud rate and parity on the meter's display";
     case "echo-only":
       if (isFar) return `only the request comes back: ${connectionAdvice("DRIVER_CRC", port)}`;
-      return `only the request comes back, because the adapter echoes it; from the meter there is ${SILENT_LINE}`;
+      return `only the request comes back, because the adapter echoes it; from the meter there is ${SILENT_LINE}; ${UNTRIED_UNITS}`;
     case "silent":
-      return unreached ?? (isFar ? connectionAdvice("DRIVER_TIMEOUT", port) : SILENT_LINE);
+      return (
+        unreached ?? `${isFar ? connectionAdvice("DRIVER_TIMEOUT", port) : SILENT_LINE}; ${UNTRIED_UNITS}`
+      );
     default:
       return verdict satisfies never;
   }

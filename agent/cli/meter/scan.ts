@@ -129,7 +129,8 @@ async function scanBus(
   reporter.end();
   if (flags.json === true) terminal.out(`${JSON.stringify(reportJson(line.port, report))}\n`);
   else terminal.out(reportText(report));
-  for (const hint of hintsOf(report, line.port, flags.mbus === true))
+  const limits = (["units", "baud", "parity"] as const).filter(isGiven).map((name) => `--${name}`);
+  for (const hint of hintsOf(report, line.port, flags.mbus === true, limits))
     terminal.error(wrapped(`${hint}\n`, terminal.columns));
 }
 
@@ -252,10 +253,12 @@ function reportJson(port: string, report: ScanReport): object {
   return { schema: "edso.meter-scan/1", port, isComplete: report.asked === report.toAsk, ...report };
 }
 
+/** @param limits the options that have narrowed the scan */
 function hintsOf(
   { devices, garbled, asked, toAsk, hasEcho, hasOtherMaster }: ScanReport,
   port: string,
   isMbus: boolean,
+  limits: readonly string[],
 ): readonly string[] {
   const hints = devices.flatMap(({ unitId, hint, by }) =>
     hint === undefined ? [] : `${by === "telegram" ? "" : `unit ${unitId}: `}${hint}`,
@@ -271,8 +274,11 @@ function hintsOf(
       `invalid frames came from ${places.join(", ")}: two meters may share a unit id, or the bus is noisy`,
     );
   if (hasEcho) hints.push("the adapter echoes what it sends; edso removes the echo automatically");
-  if (devices.length === 0 && garbled.length === 0 && !hasOtherMaster && asked === toAsk)
+  if (devices.length === 0 && garbled.length === 0 && !hasOtherMaster && asked === toAsk) {
+    if (limits.length > 0)
+      hints.push(`the meter may have other settings: scan again without ${limits.join(" and ")}`);
     hints.push(isMbus ? SILENT_MBUS : silentScanHint(port));
+  }
   if (asked < toAsk) hints.push(`stopped early: ${asked} of ${toAsk} tried`);
   const settings = new Set(devices.map((device) => lineSettings(device.settings)));
   if (settings.size > 1)

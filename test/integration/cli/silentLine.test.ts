@@ -42,6 +42,7 @@ test("a scan finds nothing and suggests swapping the wires", async ({ device }) 
   const run = await scan(device);
   assert.is(run.out, "no meter found\n");
   assert.match(run.error, HINT);
+  assert.match(run.error, "scan again without --units and --baud and --parity");
 });
 
 test("a scan of the same bus with correct wiring finds the meter and gives no such hint", async ({

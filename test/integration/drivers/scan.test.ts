@@ -77,6 +77,15 @@ scanning("finds three meters of unknown speed and unit, and names them", async (
   assert.equal(progress.at(-1)?.asked, 12);
 });
 
+scanning("lists a meter once although it responds with every parity", async ({ device }) => {
+  const settings = (["none", "even", "odd"] as const).map((parity) => ({ ...AT_9600, parity }));
+  const { devices } = await scan(device, { settings, unitIds: [5, 11] });
+  assert.equal(
+    devices.map(({ unitId, settings }) => `${unitId} ${settings.parity}`),
+    ["5 none", "11 none"],
+  );
+});
+
 scanning("reports a unit that sends bytes which are not a frame", async ({ device }) => {
   device.setFault(5, { kind: "bad-crc" });
   const report = await scan(device, { settings: [AT_9600], unitIds: [5] });

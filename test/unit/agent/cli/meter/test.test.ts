@@ -9,6 +9,7 @@ import type {
   WireTry,
 } from "../../../../../agent/ports/commissioning.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";
+import { OTHER_UNIT_IDS } from "../../../../../drivers/commissioning/lineTest.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import {
   definitionsWithSml,
@@ -56,7 +57,7 @@ const HINTS: readonly (readonly [LineVerdict, RegExp])[] = [
   [{ kind: "other-master" }, /another device is querying this bus/],
   [{ kind: "garbled" }, /two meters may share a unit id/],
   [{ kind: "echo-only" }, /adapter echoes it; from the meter there is no response/],
-  [{ kind: "silent" }, /swap A and B/],
+  [{ kind: "silent" }, RegExp(`swap A and B.*tried 1 to ${OTHER_UNIT_IDS.at(-1)}, and .edso meter scan`)],
 ];
 
 const test = suite("edso meter test");
