@@ -57,8 +57,9 @@ export type Identification =
 
 /** The range of a quantity on a European mains connection, with a margin for faults. */
 type Plausible = readonly [quantity: Quantity, least: number, most: number];
+const FREQUENCY: Plausible = ["frequency", 45, 65];
 const PLAUSIBLE: readonly Plausible[] = [
-  ["frequency", 45, 65],
+  FREQUENCY,
   // Some three-phase inverters report the voltage between two phases.
   ["voltageL1", 80, 440],
 ];
@@ -133,7 +134,7 @@ async function byModelRegister(
     const match = model?.matches.find(({ value }) => String(value) === code);
     if (match === undefined) continue;
     // A model code could match by chance, so the measured values must not contradict it.
-    if ((await evidence(definition, read)) === "against") continue;
+    if ((await evidence(definition, read)) === "against" && !(await lacksNeutral(definition, read))) continue;
     const { meterSerial } = definition.identification;
     const serial =
       meterSerial === undefined ? null : unlessZero(await readIdentity(definition, meterSerial, read));
@@ -147,7 +148,9 @@ async function byLikeness(
   read: ReadRegisters,
 ): Promise<Omit<Extract<Identification, { kind: "likely" }>, "reads"> | null> {
   const plausible = await byValues(known, read);
-  const likely = plausible.length > 0 ? plausible : await byCounters(known, read);
+  let likely = plausible;
+  if (likely.length === 0) likely = await withoutNeutral(known, read);
+  if (likely.length === 0) likely = await byCounters(known, read);
   if (likely.length === 0) return null;
   const inverter = known.find(({ id }) => id === likely[0]?.behind);
   // An energy manager has the grid meter's registers of its maker's inverters, but no yield.
@@ -191,6 +194,31 @@ async function byValues(
   const ranked = likely.sort((left, right) => right.weight - left.weight).map(({ definition }) => definition);
   // An inverter is reported beside its meter, and is not an alternative to it.
   return ranked.filter(({ id }) => !ranked.some(({ behind }) => behind === id));
+}
+
+/** Finds a three-phase meter that is wired without a neutral. Its import counter makes up for the missing voltage. */
+async function withoutNeutral(
+  known: readonly MeterDefinition[],
+  read: ReadRegisters,
+): Promise<readonly MeterDefinition[]> {
+  const likely: MeterDefinition[] = [];
+  for (const definition of known) {
+    if (!(await lacksNeutral(definition, read))) continue;
+    const importWh = await readValue(definition, "activeEnergyImport", read);
+    if (!importWh || importWh > MAX_LIKELY_WH) continue;
+    if (!(await wrongSettings(definition, read)).some(({ identifies }) => identifies))
+      likely.push(definition);
+  }
+  return likely;
+}
+
+/**
+ * Returns whether a three-phase meter measures the mains frequency, but no voltage to neutral. A meter that is set
+ * to three wires reports those voltages as 0 or as absent.
+ */
+async function lacksNeutral(definition: MeterDefinition, read: ReadRegisters): Promise<boolean> {
+  if (!definition.registers.some(({ quantity }) => quantity === "voltageL2")) return false;
+  return (await weigh(definition, FREQUENCY, read)) > 0 && !(await readValue(definition, "voltageL1", read));
 }
 
 /**

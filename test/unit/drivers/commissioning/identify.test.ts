@@ -106,6 +106,25 @@ test("a model code is ignored when the meter shows no mains voltage", async () =
   assert.is((await identifyMeter(KNOWN_METERS, space.read)).kind, "unknown");
 });
 
+test("a meter that is set to three wires is identified without its voltages to neutral", async () => {
+  const sdm630 = meterDefinition("eastron-sdm630");
+  const onThreeWires = (definition: MeterDefinition): ReadRegisters => {
+    const read = simulated(definition, 4711);
+    // The three voltages are the first six input registers.
+    return async (asked) =>
+      (await read(asked))?.map((word, at) =>
+        asked.table === "input" && asked.address + at < 6 ? 0 : word,
+      ) ?? null;
+  };
+
+  const found = await identifyMeter(KNOWN_METERS, onThreeWires(sdm630));
+  assert.equal(found.kind === "named" && found.meters, [
+    { definitionId: sdm630.id, model: "Eastron SDM630-Modbus", meterSerial: "4711" },
+  ]);
+  const oldFirmware = await identifyMeter(KNOWN_METERS, onThreeWires({ ...sdm630, identification: {} }));
+  assert.equal(oldFirmware.kind === "likely" && oldFirmware.definitionIds, [sdm630.id, "eastron-sdm72-v2"]);
+});
+
 test("a three-phase Growatt SPH may show the voltage between two phases", async () => {
   // The first value is from 0xAHA/Growatt_ModbusTCP, issue 447.
   for (const decivolts of [4044, 3620, 4380]) {
