@@ -33,11 +33,11 @@ import type { Encoding } from "../../files/textEncoding.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import { ConfigError, type ConfigFault } from "../../input/configError.ts";
 import { readTable } from "../../input/listFile.ts";
-import { nearest } from "../../input/nearest.ts";
 import { type TableRow, tableFault } from "../../input/tableFile.ts";
 import type { MeterDefinitionInfo } from "../../ports/commissioning.ts";
 import type { LineTarget, PacedReadOut } from "../dependencies.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
+import { definitionsNamed } from "../meters/definitionsNamed.ts";
 import { parseRating } from "../meters/rating.ts";
 
 const HEADINGS = {
@@ -259,18 +259,11 @@ export function lineName({ name }: LineTarget, place: number): string {
 
 function definitionOf(cell: string, { definitions }: Known, reportFault: ReportFault): string | undefined {
   if (isDefinitionFile(cell)) return resolve(cell);
-  const plain = (text: string) => text.toLowerCase().replace(/[^a-z0-9]/g, "");
-  const ids = definitions.map(({ id }) => id);
-  const exact = ids.find((id) => plain(id) === plain(cell));
-  const alike = definitions
-    .filter(({ id, maker, model }) =>
-      [id.replace(/^[^-]*-/, ""), model, maker + model].map(plain).includes(plain(cell)),
-    )
-    .map(({ id }) => id);
-  if (exact !== undefined || alike.length === 1) return exact ?? alike[0];
+  const [id, ...others] = definitionsNamed(cell, definitions);
+  if (id !== undefined && others.length === 0) return id;
   return reportFault(
     "meter",
-    `use ${alike.join(" or ") || nearest(cell.toLowerCase(), ids) || "a meter model from `edso meter list`"}`,
+    `use ${[id, ...others].join(" or ") || "a meter model from `edso meter list`"}`,
   );
 }
 
