@@ -108,7 +108,7 @@ export async function unpackStreet(
       );
       const config = join(directoryOf(member), "edso.yaml");
       const text = await readFile(config, "utf8");
-      await writeFile(config, text.replace(/^( +port: ).*$/m, `$1${JSON.stringify(line.path)}`));
+      await writeFile(config, text.replace(/^([ -]+port: ).*$/m, `$1${JSON.stringify(line.path)}`));
       return line;
     },
   };

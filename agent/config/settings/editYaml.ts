@@ -13,7 +13,8 @@ export type YamlEdit =
 
 type Fields = Readonly<Record<string | number, unknown>>;
 
-const STYLE = { lineWidth: 0, defaultStringType: "QUOTE_DOUBLE", defaultKeyType: "PLAIN" } as const;
+/** How edso writes YAML. Text is always quoted, so that a serial number stays text. */
+export const STYLE = { lineWidth: 0, defaultStringType: "QUOTE_DOUBLE", defaultKeyType: "PLAIN" } as const;
 
 /**
  * Applies one edit to valid YAML.

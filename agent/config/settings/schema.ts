@@ -1,7 +1,7 @@
 /**
  * Defines every local setting with its type, default, unit, range and description. Values that must be the
- * same on every gateway belong in the genesis instead. The JSON Schema, the comments in a generated file and
- * the suggested fixes are all derived from this file.
+ * same on every gateway belong in the genesis instead. The JSON Schema, the reference and the suggested fixes
+ * are all derived from this file.
  */
 
 import * as z from "zod";
@@ -287,7 +287,7 @@ export type SettingSchema = {
   readonly type?: string;
   readonly description?: string;
   readonly unit?: string;
-  /** A description of the valid values, for use in messages and comments. */
+  /** A description of the valid values, for use in messages. */
   readonly form?: string;
   readonly default?: unknown;
   readonly examples?: readonly unknown[];

@@ -35,7 +35,7 @@ export function faultsOfIssues(
   return [...faults.values()];
 }
 
-/** Describes the values that a setting accepts, for use in messages and comments. */
+/** Describes the values that a setting accepts, for use in messages. */
 export function allowedValuesText(setting: SettingSchema | undefined): string {
   if (setting === undefined) return "a different value";
   const unit = setting.unit === undefined ? "" : ` ${setting.unit}`;

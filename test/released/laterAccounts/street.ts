@@ -179,7 +179,7 @@ async function removeUnneeded({ members, directoryOf }: StoredStreet): Promise<v
     const config = join(data, "edso.yaml");
     await writeFile(
       config,
-      (await readFile(config, "utf8")).replace(/^( +port: ).*$/m, '$1"/dev/no-line-0"'),
+      (await readFile(config, "utf8")).replace(/^([ -]+port: ).*$/m, '$1"/dev/no-line-0"'),
     );
     const isTreasurer = member === WITNESS || member === DEPUTY;
     for (const entry of await readdir(data))

@@ -41,7 +41,7 @@ await withCommandStreet(intervalSeconds, async (street) => {
   const file = street.path("haus1", "edso.yaml");
   await writeFile(
     file,
-    (await readFile(file, "utf8")).replace(/# batteries:.*/, `batteries: [${JSON.stringify(BATTERY)}]`),
+    (await readFile(file, "utf8")).replace(/^( +)meters:/m, `$1batteries: [${JSON.stringify(BATTERY)}]\n$&`),
   );
   await street.found(["haus1", "haus2"]);
   await Promise.all(["haus1", "haus2"].map((name) => street.start(name)));
