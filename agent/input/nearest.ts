@@ -10,14 +10,30 @@ const MAX_WORD = 64;
 /** Maximum number of edits that still counts as a typo: a third of the length, but at least one. */
 const maxEdits = (word: string) => Math.max(1, Math.floor(word.length / 3));
 
-/** Returns the candidate that is most similar to `word`, or undefined if none is similar enough. */
+/**
+ * Returns the candidate that is most similar to `word`, or undefined if none is similar enough. It does not choose
+ * between equally similar ones, such as i16 and u16 for s16, because a user follows a wrong suggestion.
+ */
 export function nearest(word: string, candidates: readonly string[]): string | undefined {
   if (word.length > MAX_WORD) return undefined;
-  const ranked = candidates
+  const distinct = [...new Set(candidates)];
+  const ranked = distinct
+    .filter((candidate) => digitsOf(candidate) === digitsOf(word))
     .map((candidate) => ({ candidate, edits: editDistance(word.toLowerCase(), candidate.toLowerCase()) }))
     .filter(({ edits }) => edits <= maxEdits(word))
     .sort((left, right) => left.edits - right.edits);
-  return ranked[0]?.candidate ?? candidates.find((candidate) => isPartOf(word, candidate));
+
+  const closest = ranked.filter(({ edits }) => edits === ranked[0]?.edits).map(({ candidate }) => candidate);
+  const meant = closest.length > 0 ? closest : distinct.filter((candidate) => isPartOf(word, candidate));
+  return meant.length === 1 ? meant[0] : undefined;
+}
+
+/**
+ * Returns a name's digits in ascending order, without the version of a schema. Other digits name another model or
+ * size, and are not a typo.
+ */
+function digitsOf(name: string): string {
+  return [...name.replace(/\/\d+$|\D/g, "")].sort().join("");
 }
 
 /** Returns whether `word` is a long enough part of `candidate` to be taken as an abbreviation of it. */

@@ -39,6 +39,7 @@ export const registerType = () =>
   z.enum(["u16", "i16", "u32", "i32", "u64", "i64", "f32", "f64"]).meta({
     description:
       "Data type of the value: unsigned (u), signed (i) or floating point (f), followed by its size in bits.",
+    form: "i16, i32 or i64 if signed, u16, u32 or u64 if unsigned, or f32 or f64 if floating point",
     examples: ["f32"],
   });
 const address = () =>

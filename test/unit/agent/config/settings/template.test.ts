@@ -1,13 +1,11 @@
-/** A generated configuration: it loads, and every setting is explained in it. */
+/** A generated configuration: it loads, and has only the given settings. */
+import { existsSync } from "node:fs";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { parse } from "yaml";
 import { environmentSettings } from "../../../../../agent/config/settings/environment.ts";
 import { parseConfig } from "../../../../../agent/config/settings/load.ts";
-import {
-  type ConfigInput,
-  configJsonSchema,
-  type SettingSchema,
-} from "../../../../../agent/config/settings/schema.ts";
+import type { ConfigInput } from "../../../../../agent/config/settings/schema.ts";
 import { renderConfig } from "../../../../../agent/config/settings/template.ts";
 import { nearest } from "../../../../../agent/input/nearest.ts";
 
@@ -43,25 +41,13 @@ test("contains the given values, whatever characters they have", () => {
   assert.is(config.lines[0]?.baudRate, 2400);
 });
 
-test("explains every setting once, with its default", () => {
+test("has only the given settings, and points to the reference", () => {
   const text = renderConfig(INPUT);
-  for (const description of descriptions(configJsonSchema())) {
-    assert.is(text.split(`# ${description}`).length - 1, 1, description);
-  }
-  assert.match(text, '# genesisFile: "genesis.cbor"');
-  assert.match(text, "# timeoutMs: 1000");
-});
+  assert.equal(parse(text), INPUT);
+  assert.is(text.match(/^ *#/gm)?.length, 3);
 
-test("is still valid when every commented setting is uncommented", () => {
-  const taken = renderConfig(INPUT)
-    .split("\n")
-    .map((line) => line.replace(/^( *)# ( *)(\w+:(?: ["[\d]| (?:true|false)|$).*)/, "$1$2$3"))
-    .join("\n");
-  const config = parseConfig(taken, "/x/edso.yaml");
-  assert.is(config.api.socket, "/run/edso/agent.sock");
-  assert.equal(config.lines[0]?.actuators, [
-    { definition: "relay-coil", unitId: 3, limits: "consumption", ratedW: 8000, coil: 0 },
-  ]);
+  const page = /docs\/\S+\.md/.exec(text)?.[0];
+  assert.ok(existsSync(new URL(`../../../../../${page}`, import.meta.url)), page);
 });
 
 test("has a variable for every setting outside the lines", () => {
@@ -139,17 +125,10 @@ words("finds the intended word for a typing error, and none for an unrelated wor
   }
 });
 
-words.run();
+words("does not choose between equally similar words, or take another number for a typing error", () => {
+  const known = ["u16", "i16", "i64", "orno-we-514", "eastron-sdm72-v1", "eastron-sdm72-v2"];
+  for (const word of ["s16", "i24", "orno-we-504", "sdm72"]) assert.is(nearest(word, known), undefined, word);
+  assert.is(nearest("orno-we-541", known), "orno-we-514");
+});
 
-function descriptions(schema: SettingSchema): readonly string[] {
-  const inner = [
-    ...Object.values(schema.properties ?? {}),
-    ...(schema.items === undefined ? [] : [schema.items]),
-  ];
-  return inner.flatMap((setting) => [
-    ...(setting.description === undefined || setting.properties?.port || setting.properties?.role
-      ? []
-      : [setting.description]),
-    ...descriptions(setting),
-  ]);
-}
+words.run();
