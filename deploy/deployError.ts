@@ -71,7 +71,8 @@ export class DeployError extends Error {
 
 /**
  * Runs a program's main function. A {@link DeployError} is printed and sets the exit status. Any other error
- * is a bug and is rethrown.
+ * is a bug and is rethrown. No program declares `--help`, so its parser refuses that option with the usage, which
+ * is then printed as the answer.
  */
 export async function runProgram(main: () => Promise<void>): Promise<void> {
   try {
@@ -79,6 +80,9 @@ export async function runProgram(main: () => Promise<void>): Promise<void> {
   } catch (error) {
     if (!(error instanceof DeployError)) throw error;
     const { what, why, next } = error.explanation;
+    const asksForHelp = process.argv.includes("--help") || process.argv.includes("-h");
+    if (error.code === "DEPLOY_USAGE" && asksForHelp) return console.log(`usage: ${next}`);
+
     console.error(`${error.code}: ${what}\n  why: ${why}\n  next: ${next}`);
     process.exitCode = error.code === "DEPLOY_USAGE" ? EXIT_USAGE : EXIT_REFUSED;
   }

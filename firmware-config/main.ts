@@ -20,6 +20,11 @@ const EXIT = { usage: 64, noInput: 66, faults: 78 };
 process.exitCode = main(process.argv.slice(2));
 
 function main(args: readonly string[]): number {
+  if (args.includes("--help") || args.includes("-h")) {
+    console.log(USAGE);
+    return 0;
+  }
+
   const options = parsed(args);
   if (options === null) {
     console.error(USAGE);

@@ -12,6 +12,7 @@ import { sourceEpoch } from "../../../deploy/deb/sourceEpoch.ts";
 import { runTool } from "../../../deploy/runTool.ts";
 import { takeOver } from "../../../deploy/takeOver/takeOver.ts";
 import { bytesOf } from "../../../deploy/update/source.ts";
+import manifest from "../../../package.json" with { type: "json" };
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { unprivileged } from "../../support/base/unprivileged.ts";
 
@@ -40,6 +41,16 @@ test("a key that npm has kept for itself is not replaced by the default key", ()
   const args = ["run", "--silent", "sign", "--key-file=reserve-key.pem"];
   assert.match(spawnSync("npm", args, { encoding: "utf8" }).stderr, "npm did not pass --key-file on");
 });
+
+for (const script of ["card", "package", "sign", "deb", "release", "lint:firmware"] as const)
+  test(`npm run ${script} answers --help with its usage`, () => {
+    const entry = manifest.scripts[script].replace("tsx ", "");
+    const { status, stdout } = spawnSync(process.execPath, ["--import", "tsx", entry, "--help"], {
+      encoding: "utf8",
+    });
+    assert.match(stdout, `usage: npm run ${script} -- `);
+    assert.is(status, 0);
+  });
 
 test("a release needs a key and committed sources, and an update needs a file", () =>
   withTemporaryDirectory(async (directory) => {
