@@ -45,6 +45,14 @@ export function refuse(
   return context.json({ code, message: text === null ? code : `${text.what}: ${text.next}`, detail }, status);
 }
 
+/** Refuses a request that exceeds a limit, and names that limit. */
+export function refuseTooLong(context: Context, detail: { maxBytes: number; maxFiles?: number }): Response {
+  const code = "PAGE_TOO_LONG";
+  const files = detail.maxFiles === undefined ? "" : ` in at most ${detail.maxFiles} files`;
+  const message = `${codeText(code)?.what}: send at most ${detail.maxBytes} bytes${files}`;
+  return context.json({ code, message, detail }, 413);
+}
+
 /** Returns the handler that logs what a route has thrown, and sends its code. */
 export function answerError(logger: Logger): ErrorHandler {
   return (error, context) => {
@@ -165,7 +173,7 @@ export function noBrowser(): MiddlewareHandler {
 }
 
 export function limitBody(maxSize = MAX_BODY_BYTES): MiddlewareHandler {
-  const limit = bodyLimit({ maxSize, onError: (context) => refuse(context, 413, "PAGE_TOO_LONG") });
+  const limit = bodyLimit({ maxSize, onError: (context) => refuseTooLong(context, { maxBytes: maxSize }) });
   return (context, next) => {
     // The limit copies a request that states no length, and cannot copy the server's own kind of request.
     const { url, method, headers, body, signal } = context.req.raw;

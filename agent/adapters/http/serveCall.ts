@@ -29,6 +29,11 @@ const TEMPORARY_FAILURES: readonly string[] = [
   "PRICES_NOT_DURABLE",
   "DIRECTORY_CLOSED",
 ];
+/**
+ * A parsed value can take many times the memory of its text, so a limit in bytes is not enough. The longest valid
+ * request, a list of prices, has about 127,000 values.
+ */
+const MAX_JSON_VALUES = 131_072;
 /** A GET is answered immediately. A POST is only accepted, because it takes effect with a later block. */
 const SUCCESS = { GET: 200, POST: 202 } as const;
 
@@ -88,12 +93,24 @@ function refusalOf({ code, detail }: { readonly code: string; readonly detail?: 
 function limits<Asked>(form: RequestFormat<Asked>): readonly MiddlewareHandler[] {
   if (form.in !== "json" && form.in !== "cbor") return [];
   const { maxBytes } = form;
-  const onError = (context: Context) =>
-    context.json(
-      { code: "API_TOO_LONG", message: `the request body must not exceed ${maxBytes} bytes` },
-      413,
-    );
-  return [asCopyable, bodyLimit({ maxSize: maxBytes, onError })];
+  const onError = (context: Context) => tooLong(context, `${maxBytes} bytes`);
+  const mayHaveTooManyValues = form.in === "json" && maxBytes > MAX_JSON_VALUES;
+  return [
+    asCopyable,
+    bodyLimit({ maxSize: maxBytes, onError }),
+    ...(mayHaveTooManyValues ? [limitValues] : []),
+  ];
+}
+
+/** Counts the brackets and commas that begin a value. No long request has these characters in its strings. */
+async function limitValues(context: Context, next: Next): Promise<Response | undefined> {
+  const values = (await context.req.text()).split(/[[{,]/, MAX_JSON_VALUES + 2).length - 1;
+  if (values > MAX_JSON_VALUES) return tooLong(context, `${MAX_JSON_VALUES} JSON values`);
+  await next();
+}
+
+function tooLong(context: Context, limit: string): Response {
+  return context.json({ code: "API_TOO_LONG", message: `the request body must not exceed ${limit}` }, 413);
 }
 
 /** The limit copies a request that states no length, and cannot copy the server's own kind of request. */

@@ -8,10 +8,10 @@ import type { Logger } from "../../ports/logger.ts";
 import type { Expose } from "../../ports/metrics.ts";
 import { listenOnSocket } from "./apiSocket.ts";
 import { CommitFeed } from "./commitFeed.ts";
+import { limitConnections } from "./connectionLimit.ts";
 
 const DEFAULT_HEARTBEAT_MS = 15_000;
 const DEFAULT_MAX_FOLLOWERS = 16;
-const MAX_CONNECTIONS = 64;
 const HEADERS_TIMEOUT_MS = 10_000;
 /** How long responses in progress may take to finish once the server stops. */
 const STOP_LIMIT_MS = 500;
@@ -58,7 +58,7 @@ export class ApiServer {
       const answer = await routes;
       if (!request.socket.destroyed) answer(request, response);
     });
-    this.#server.maxConnections = MAX_CONNECTIONS;
+    limitConnections(this.#server);
     this.#server.headersTimeout = HEADERS_TIMEOUT_MS;
   }
 

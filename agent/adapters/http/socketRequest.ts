@@ -18,6 +18,8 @@ const NO_SILENCE_LIMIT = 0;
 const DEFAULT_MAX_RESPONSE_BYTES = 16 * 1_048_576;
 /** Four of the server's heartbeat periods. */
 const DEFAULT_SILENCE_MS = 60_000;
+const BUSY_ADVICE =
+  "the agent is running, but is busy: try again, and see what it is doing with `sudo edso logs`";
 
 /** Time and size limits of the client. */
 export type AgentClientOptions = {
@@ -113,7 +115,9 @@ export function refusedBy(response: IncomingMessage, body: string): ApiError {
 }
 
 export function unreachable({ socketPath }: SocketTarget, cause: unknown): ApiError {
-  const fix = CODES.API_UNREACHABLE.next;
+  // A stopped agent refuses the connection. A busy one leaves it waiting, or its queue is full.
+  const isBusy = ["ABORT_ERR", "EAGAIN"].includes((cause as NodeJS.ErrnoException).code ?? "");
+  const fix = isBusy ? BUSY_ADVICE : CODES.API_UNREACHABLE.next;
   return new ApiError("API_UNREACHABLE", { socketPath, fix }, cause);
 }
 

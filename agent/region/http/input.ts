@@ -20,7 +20,8 @@ export async function bodyBytes(
   maxBytes: number,
   onChunk?: (chunks: readonly Uint8Array[], length: number) => void,
 ): Promise<Uint8Array> {
-  const tooLarge = () => new RegionError("REGION_REQUEST_TOO_LARGE", { maxBytes });
+  const tooLarge = () =>
+    new RegionError("REGION_REQUEST_TOO_LARGE", { maxBytes, fix: `send at most ${maxBytes} bytes at once` });
   if (Number(context.req.header("content-length")) > maxBytes) throw tooLarge();
   const reader = context.req.raw.body?.getReader();
   const chunks: Uint8Array[] = [];

@@ -85,7 +85,7 @@ export async function withUpload<Result>(
     if (!(error instanceof Refused) || error.refusal.code !== "PAGE_UPLOAD_GONE") throw error;
   }
   const files = [chosen].flat();
-  if (files.some(({ size }) => size > maxBytes)) throw new Refused("PAGE_TOO_LONG");
+  if (files.some(({ size }) => size > maxBytes)) throw new Refused("PAGE_TOO_LONG", { maxBytes });
   let id = "";
   for (const file of files) {
     const query = new URLSearchParams({ name: file.name, ...(id !== "" && { after: id }) });

@@ -27,6 +27,9 @@ export function RefusalNotice({ code, detail }: JobRefusal): VNode {
     <div class="notice bad" role="alert">
       <b>{(typeof name === "string" && t.faults[name]) || t.mailObstacles[`${obstacle}`] || headline}</b>
       {advice && <p>{advice}</p>}
+      {code === "PAGE_TOO_LONG" && typeof detail.maxBytes === "number" && (
+        <p>{t.sizeLimit(sizeText(detail.maxBytes))}</p>
+      )}
       {!isExplained && <Explanation code={code} detail={detail} />}
       {isOfMail && typeof why === "string" && (
         <details>
@@ -63,6 +66,11 @@ function Explanation({ code, detail: { why, fix, path, faults, isTranslated } }:
 
 function refusalText(code: string): string {
   return t.refusals[code] ?? t.refused(code);
+}
+
+/** Every limit is a whole number of KiB. */
+function sizeText(bytes: number): string {
+  return bytes % 2 ** 20 === 0 ? `${bytes / 2 ** 20} MiB` : `${bytes / 2 ** 10} KiB`;
 }
 
 function questionText(question: ColumnsQuestion): string {

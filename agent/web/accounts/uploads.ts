@@ -4,7 +4,7 @@ import type { Hono } from "hono";
 import type { NamedFile } from "../../app/accounts/accounting.ts";
 import { hashOf } from "../../core/hash.ts";
 import { isFromOwnPage } from "../clients.ts";
-import { limitBody, refuse } from "../guards.ts";
+import { limitBody, refuse, refuseTooLong } from "../guards.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { AccountsHost } from "./accountsHost.ts";
 import type { Uploads } from "./plannedChange.ts";
@@ -34,7 +34,7 @@ export function serveUpload(
     const file: NamedFile = { bytes, name: (context.req.query("name") ?? "").slice(0, MAX_NAME_CHARACTERS) };
     const upload = withFile(before, file);
     if (upload.size > maxTotalUploadBytes || upload.files.length > MAX_FILES)
-      return refuse(context, 413, "PAGE_TOO_LONG");
+      return refuseTooLong(context, { maxBytes: maxTotalUploadBytes, maxFiles: MAX_FILES });
     latest = upload;
     return context.json({ id: upload.id });
   });

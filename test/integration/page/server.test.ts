@@ -81,6 +81,10 @@ test("other origins, other host names, forms, and bodies that are too long are r
       const answer = await ask(`${API}/scan`, body, headers);
       assert.equal([answer.status, answer.body.code], [status, code]);
     }
+    assert.match(
+      (await ask(`${API}/scan`, { sweep: "x".repeat(40_000) })).body.message,
+      "at most 32768 bytes",
+    );
     assert.is(await statusAs(url, "evil.example"), 421);
     assert.is(await statusAs(url, "edso.local"), 200);
     assert.is((await ask(`${API}/state`)).body.scan.kind, "idle");

@@ -76,6 +76,7 @@ export const deRefusals: typeof enRefusals = {
     amount:
       "Geben Sie einen Betrag über null ein, zum Beispiel 31,20 oder 1200. Ein Betrag wie 1.200 ist mehrdeutig.",
   },
+  sizeLimit: (size) => `Die Grenze liegt bei ${size}.`,
   refused: (code) => `edso hat die Anfrage abgelehnt (${code}).`,
   refusals: {
     LOST: "edso antwortet nicht. Prüfen Sie das Ergebnis Ihrer letzten Änderung, bevor Sie sie wiederholen.",

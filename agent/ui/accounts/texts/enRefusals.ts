@@ -77,6 +77,7 @@ export const enRefusals = {
     register: "Enter the meter reading in kWh.",
     amount: "Enter an amount above zero, such as 31.20 or 1200. An amount such as 1.200 is ambiguous.",
   } as ByKey,
+  sizeLimit: (size: string) => `The limit is ${size}.`,
   refused: (code: string) => `edso has refused this (${code}).`,
   refusals: {
     LOST: "edso is not responding. Check the result of your last change before you repeat it.",

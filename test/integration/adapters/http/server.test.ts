@@ -1,14 +1,19 @@
 /** Tests the local API on a real Unix socket, with its own client and with plain HTTP. */
+import { once } from "node:events";
 import { existsSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
+import { MAX_CONNECTIONS } from "../../../../agent/adapters/http/connectionLimit.ts";
+import { ask, socketTargetOf } from "../../../../agent/adapters/http/socketRequest.ts";
 import { AgentError } from "../../../../agent/core/errors.ts";
 import { height } from "../../../../agent/core/units.ts";
 import { failsWith } from "../../../support/base/failure.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { eventually } from "../../../support/base/until.ts";
 import { FakeAgentView, hashAt, intervalAtHeight, statusAt } from "../../../support/fakes/fakeAgentView.ts";
 import {
   fetchBare,
@@ -64,6 +69,36 @@ test("refuses unknown routes, bad heights and other methods with a code", async 
     }
   });
 });
+
+test("says that it is busy while every connection is taken, and names the limit", ({ directory }) =>
+  withServer(directory, { head: 1 }, async ({ socketPath }) => {
+    const held = Array.from({ length: MAX_CONNECTIONS }, () => connect(socketPath));
+    try {
+      await Promise.all(held.map((socket) => once(socket, "connect")));
+      const { detail } = await failsWith(() => agentClient(socketPath).status(), "API_REFUSED");
+      assert.is(detail.apiCode, "API_BUSY");
+      assert.match(`${detail.reason}`, "64 connections");
+    } finally {
+      for (const socket of held) socket.destroy();
+    }
+
+    const isServed = async () => (await fetchBare(socketPath, "GET", "/healthz")).status === 200;
+    await eventually("the connections are free again", isServed);
+  }));
+
+test("refuses a body of too many JSON values, whether nested or flat, and names the limit", ({ directory }) =>
+  withServer(directory, { head: 1 }, async ({ socketPath }) => {
+    const refusalOf = async (text: string) => {
+      const body = { type: "application/json", bytes: Buffer.from(text) };
+      const send = () =>
+        ask(socketTargetOf(socketPath, { timeoutMs: 60_000 }), "/api/v1/changes/batch", body);
+      return (await failsWith(send, "API_REFUSED")).detail;
+    };
+    const reason = "the request body must not exceed 131072 JSON values";
+    for (const text of ["[".repeat(1e6) + "]".repeat(1e6), `[${"0,".repeat(131_072)}0]`])
+      assert.equal(await refusalOf(text), { status: 413, apiCode: "API_TOO_LONG", reason });
+    assert.is((await refusalOf(`[${"0,".repeat(131_071)}0]`)).apiCode, "API_BAD_CHANGES");
+  }));
 
 test("is healthy while it runs, and ready only when the agent can report its status", async ({
   directory,

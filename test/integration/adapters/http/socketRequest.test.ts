@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { ask, socketTargetOf } from "../../../../agent/adapters/http/socketRequest.ts";
+import { failsWith } from "../../../support/base/failure.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const TIMEOUT_MS = 100;
@@ -18,7 +19,8 @@ test("a client that was busy for longer than its timeout gets the answer, and a 
       const answer = ask(target, "/answer");
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2 * TIMEOUT_MS);
       assert.is(await answer, 42);
-      assert.is(await ask(target, "/silent").catch((error) => error.code), "API_UNREACHABLE");
+      const { detail } = await failsWith(() => ask(target, "/silent"), "API_UNREACHABLE");
+      assert.match(`${detail.fix}`, "running, but is busy");
     } finally {
       server.close();
     }
