@@ -287,6 +287,14 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "load" },
   },
   {
+    name: "card-writes",
+    description:
+      "counts what a package writes to the disk under systemd, with its timers and the system's log",
+    module: "rigs/systemd/cardWrites.ts",
+    needs: ["root", "systemd-nspawn", "mmdebstrap"],
+    short: { kind: "load" },
+  },
+  {
     name: "region-systemd",
     description: "connects two streets from the wizard to a region, with both packages under systemd",
     module: "rigs/regionSystemd/run.ts",

@@ -33,6 +33,26 @@ WantedBy=multi-user.target
 `;
 const WAIT = { limitMs: 180_000, everyMs: 2_000 };
 
+/** Installs the package, and starts the simulated meters. */
+export async function installPackage(container: Container, deb: string): Promise<void> {
+  copyFileSync(deb, container.path("root/edso.deb"));
+  writeFileSync(container.path("etc/systemd/system/meters.service"), METERS_UNIT);
+  await container.sh("dpkg --install /root/edso.deb && systemctl enable --now meters");
+}
+
+/** Creates a street of one home with the simulated meters, and leaves its admin key in /tmp/key. */
+export async function foundAlone(container: Container, intervalSeconds: number): Promise<void> {
+  await eventually("the meters run", async () => (await container.sh("cat /run/meters.json")) !== "", WAIT);
+  const { meters } = JSON.parse(await container.sh("cat /run/meters.json"));
+  const flags = meters.map((meter: string) => `--meter ${meter}`);
+  await container.sh(`${AS_EDSO} init --name oak-1 --data /var/lib/edso --line ${PORT} ${flags.join(" ")}`);
+
+  const terms = `--mode grid-tied --interval-seconds ${intervalSeconds} --currency EUR --supplier-sells 0.32 --supplier-buys 0.08`;
+  await container.sh(
+    `echo ${KEY_PASSPHRASE} | (${AS_EDSO} street create --alone --street oak-road ${terms} --admin-key /tmp/key)`,
+  );
+}
+
 export class Gateway {
   readonly work: string;
   readonly #browser: Chromium;
@@ -57,23 +77,13 @@ export class Gateway {
   async install(): Promise<void> {
     await this.destroy();
     this.#container = await Container.create(join(this.work, FILES.system), join(this.work, "root"));
-    copyFileSync(join(this.work, FILES.deb), this.container.path("root/edso.deb"));
-    writeFileSync(this.container.path("etc/systemd/system/meters.service"), METERS_UNIT);
-    await this.sh("dpkg --install /root/edso.deb && systemctl enable --now meters");
+    await installPackage(this.container, join(this.work, FILES.deb));
   }
 
   /** Creates a street of one home with the commands, because the wizard offers only intervals of 15 minutes. */
   async setUp(): Promise<true> {
     await this.install();
-    await eventually("the meters run", async () => (await this.sh("cat /run/meters.json")) !== "", WAIT);
-    const { meters } = JSON.parse(await this.sh("cat /run/meters.json"));
-    const flags = meters.map((meter: string) => `--meter ${meter}`);
-    await this.sh(`${AS_EDSO} init --name oak-1 --data /var/lib/edso --line ${PORT} ${flags.join(" ")}`);
-    const terms =
-      "--mode grid-tied --interval-seconds 20 --currency EUR --supplier-sells 0.32 --supplier-buys 0.08";
-    await this.sh(
-      `echo ${KEY_PASSPHRASE} | (${AS_EDSO} street create --alone --street oak-road ${terms} --admin-key /tmp/key)`,
-    );
+    await foundAlone(this.container, 20);
     await this.sh("mv /tmp/key /root/key");
     copyFileSync(this.container.path("root/key"), join(this.work, FILES.adminKey));
     await this.settles();
