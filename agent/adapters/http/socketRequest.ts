@@ -116,7 +116,8 @@ export function refusedBy(response: IncomingMessage, body: string): ApiError {
 
 export function unreachable({ socketPath }: SocketTarget, cause: unknown): ApiError {
   // A stopped agent refuses the connection. A busy one leaves it waiting, or its queue is full.
-  const isBusy = ["ABORT_ERR", "EAGAIN"].includes((cause as NodeJS.ErrnoException).code ?? "");
+  const { name, code } = cause as NodeJS.ErrnoException;
+  const isBusy = name === "AbortError" || code === "EAGAIN";
   const fix = isBusy ? BUSY_ADVICE : CODES.API_UNREACHABLE.next;
   return new ApiError("API_UNREACHABLE", { socketPath, fix }, cause);
 }
