@@ -86,6 +86,10 @@ const DIAGNOSE: Rows = {
     summary: "save a support report that has no personal data",
     load: async (base) => (await import("./field/report.ts")).reportCommand(await withMeters(base)),
   },
+  support: {
+    summary: "reach a gateway with ssh while its support is open",
+    load: async (base) => (await import("./field/support.ts")).supportCommand(base),
+  },
 };
 
 const MAINTAIN: Rows = {

@@ -38,6 +38,7 @@ import { SETTINGS } from "./settings.ts";
 import { SITE } from "./site.ts";
 import { STORAGE } from "./storage.ts";
 import { STREET } from "./street.ts";
+import { SUPPORT } from "./support.ts";
 import { SURPLUS } from "./surplus.ts";
 import { TARIFFS } from "./tariffs.ts";
 import { TREASURY } from "./treasury.ts";
@@ -84,7 +85,7 @@ export const CODE_AREAS: Readonly<Record<string, Readonly<Record<string, CodeTex
   Site: SITE,
   Votes: VOTES,
   Estimates: ESTIMATES,
-  Deployment: { ...CARD, ...DEPLOYMENT },
+  Deployment: { ...CARD, ...DEPLOYMENT, ...SUPPORT },
   Messages: MESSAGES,
   Faults: FAULTS,
 };
@@ -127,6 +128,7 @@ export const CODES = {
   ...ESTIMATES,
   ...CARD,
   ...DEPLOYMENT,
+  ...SUPPORT,
   ...MESSAGES,
   ...FAULTS,
 };

@@ -29,6 +29,11 @@ const dependencies: BaseDependencies = {
   startAgent: async (settings, stopping) => (await gateway()).superviseAgent(settings, stopping),
   renounceEpoch: async (...given) => (await gateway()).renounceEpoch(...given),
   startRelay: async (plan) => (await import("./runRelay.ts")).runRelay(plan),
+  openTunnel: async (nodes) => {
+    const { openLogger } = await import("../adapters/log/pinoLogger.ts");
+    const logger = openLogger({ level: "info" });
+    return (await import("../adapters/transport/dhtTunnel.ts")).dhtTunnel(nodes, logger);
+  },
   startPage: async (run) => (await import("./page.ts")).startPage(run, await withMeters(dependencies)),
   runOutboundJob: async (place) => {
     const { serveOutbound } = await import("../adapters/outbound/serveOutbound.ts");

@@ -10,13 +10,32 @@ export type Login = {
   readonly hasConnect: boolean;
 };
 
-/** When the logins work: at all times, or only while the household has opened support, which is `open` or `closed`. */
-export type LoginTimes =
-  { readonly kind: "always" | "closed" } | { readonly kind: "open"; readonly untilMs: number };
+/**
+ * When the logins work: at all times, or only while the household has opened support, which is `open` or `closed`.
+ * `untilMs` is the end of support. It is present whenever support is open, also if the logins work at all times.
+ */
+export type LoginTimes = { readonly kind: "always" | "open" | "closed"; readonly untilMs?: number };
+
+/** One connection through the support tunnel. `untilMs` is null while it is open, and after a power cut. */
+export type SupportSession = {
+  readonly fromMs: number;
+  readonly untilMs: number | null;
+  readonly isOpen: boolean;
+};
+
+export type TunnelView = {
+  /** True if the package has an installer's support key. Otherwise, support opens no tunnel. */
+  readonly isAvailable: boolean;
+  /** The gateway's public support key, or null while it has none. */
+  readonly supportId: string | null;
+  /** The newest session is the first. */
+  readonly sessions: readonly SupportSession[];
+};
 
 export type RemoteAccessView = {
   readonly logins: readonly Login[];
   readonly loginTimes: LoginTimes;
+  readonly tunnel: TunnelView;
   /** True only on a prepared card. Any other computer has an administrator, whom a browser must not lock out. */
   readonly canRemoveLogins: boolean;
   /** The names of the keys that can sign updates. */

@@ -11,6 +11,7 @@ import { retireCloudInit } from "./bootPartition.ts";
 import { listLogins, removeLogins } from "./logins.ts";
 import { applyLoginTimes, loginTimes, storeLoginTimes } from "./loginTimes.ts";
 import { controlUnit, setEnabled } from "./system.ts";
+import { removeTunnelKey, tunnelView } from "./tunnel.ts";
 
 export const REQUESTS: readonly RemoteAccessRequest[] = [
   "list",
@@ -39,7 +40,7 @@ export async function answerRequest(
     // cloud-init could otherwise create the account's password and keys again.
     await retireCloudInit(root);
 
-    if (request === "remove-logins" || request === "remove-all") await removeLogins(root, nowMs);
+    if (request === "remove-logins" || request === "remove-all") await removeAccess(root, nowMs);
     else await storeLoginTimes(root, request, nowMs).then(() => applyLoginTimes(root, nowMs));
   }
   if (request === "remove-all") await removeUpdateKeys(root);
@@ -47,9 +48,19 @@ export async function answerRequest(
   return {
     logins: await listLogins(root, nowMs),
     loginTimes: loginTimes(root, nowMs),
+    tunnel: tunnelView(root),
     canRemoveLogins,
     updateKeys: updateKeyFiles(root).map((path) => basename(path, ".pub")),
   };
+}
+
+async function removeAccess(root: string, nowMs: number): Promise<void> {
+  // Support ends first, so that no session is left to undo the next steps.
+  await storeLoginTimes(root, loginTimes(root, nowMs).kind === "always" ? "always" : "closed", nowMs);
+  await applyLoginTimes(root, nowMs);
+
+  await removeTunnelKey(root);
+  await removeLogins(root, nowMs);
 }
 
 async function removeUpdateKeys(root: string): Promise<void> {

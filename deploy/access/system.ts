@@ -1,7 +1,7 @@
 /** Changes the files and units of a system. `root` is the folder that stands for `/`. */
 
 import { execFileSync } from "node:child_process";
-import { lstatSync, rmSync } from "node:fs";
+import { lstatSync, readFileSync, rmSync } from "node:fs";
 import { dirname } from "node:path";
 import { syncDirectory } from "../../agent/files/durableFile.ts";
 
@@ -30,4 +30,9 @@ export async function removePath(path: string): Promise<void> {
 
   rmSync(path, { recursive: true });
   await syncDirectory(dirname(path));
+}
+
+/** Returns the id that the kernel has drawn for this boot. */
+export function bootId(): string {
+  return readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim();
 }

@@ -2,8 +2,11 @@
 import "../launch/requireNode.js";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
+import { listGateway, SUPPORT_IDS } from "../../agent/app/support/supportIds.ts";
+import { supportIdOf } from "../../agent/app/support/supportKeys.ts";
+import { isAgentError } from "../../agent/core/errors.ts";
 import { isExampleUrl } from "../bootPartition/values.ts";
-import { runProgram, usageError } from "../deployError.ts";
+import { DeployError, runProgram, usageError } from "../deployError.ts";
 import { type CardPackage, DEFAULT_FOLDER, readCardPackage } from "../installer/installerFolder.ts";
 import { refuseKeptOptions } from "../installer/keptOptions.ts";
 import { BOARD_NAMES, rtcOf } from "./bootSettings.ts";
@@ -18,6 +21,7 @@ await runProgram(async () => {
   const deb = await readCardPackage(folder);
   const card = await prepareCard(drive, deb, boards);
   const isNameTaken = await keepLabel(folder, card, Date.now());
+  await keepSupportId(folder, card);
   console.log(summaryOf(card, deb, folder));
   for (const warning of card.warnings) console.error(warning);
   if (isExampleUrl(deb.updateUrl ?? ""))
@@ -30,6 +34,19 @@ await runProgram(async () => {
         "Unless this card replaces that one, write it again with a new name.",
     );
 });
+
+/** An earlier card of the same name stays listed, because it may be the one that keeps the name. */
+async function keepSupportId(folder: string, { hostName, supportKey }: PreparedCard): Promise<void> {
+  try {
+    await listGateway(folder, { name: hostName, id: supportIdOf(supportKey) ?? "" }, "kept");
+  } catch (error) {
+    if (!isAgentError(error)) throw error;
+    const what = `${join(folder, SUPPORT_IDS)} cannot be written`;
+    const next = "correct that, and repeat the command; the card is prepared and keeps its code";
+    const why = String(error.detail.why ?? error.detail.errno);
+    throw new DeployError("CARD_NOT_WRITTEN", { what, why, next }, error);
+  }
+}
 
 function summaryOf(card: PreparedCard, deb: CardPackage, folder: string): string {
   return [

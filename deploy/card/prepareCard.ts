@@ -3,6 +3,7 @@ import { createPrivateKey, randomBytes, X509Certificate } from "node:crypto";
 import { existsSync, readFileSync, rmSync, statfsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { selfSigned } from "../../agent/app/access/selfSigned.ts";
+import { newSupportKey, supportIdOf } from "../../agent/app/support/supportKeys.ts";
 import { type Hotspot, hotspotLine, readHotspot } from "../../agent/core/installation/wifi.ts";
 import {
   readShortCode,
@@ -43,9 +44,11 @@ export type PreparedCard = ImagerCard &
     readonly hotspot: Hotspot;
     /** The certificate for HTTPS and its key. The card brings it, so that the label can show its fingerprint. */
     readonly pem: string;
+    /** The gateway's private key for the support tunnel. */
+    readonly supportKey: string;
   };
 
-type Secrets = Pick<PreparedCard, "code" | "hotspot" | "pem">;
+type Secrets = Pick<PreparedCard, "code" | "hotspot" | "pem" | "supportKey">;
 
 /**
  * Prepares the boot partition at `path`. Everything is checked before the first write, and a card keeps its secrets.
@@ -78,10 +81,12 @@ export async function prepareCard(
 function secretsOf({ path, hostName }: ImagerCard): Secrets {
   const earlier = (key: string) =>
     new RegExp(`^${key}=(.*)$`, "m").exec(cardText(path, SETTINGS) ?? "")?.[1] ?? "";
+  const supportKey = Buffer.from(earlier("support"), "base64").toString();
   return {
     code: showShortCode(readShortCode(earlier("code")) ?? shortCodeOf(randomBytes(SHORT_CODE_BYTES))),
     hotspot: readHotspot(earlier("hotspot")) ?? newHotspot(hostName),
     pem: certificateIn(earlier("certificate")) ?? selfSigned(hostName),
+    supportKey: supportIdOf(supportKey) === null ? newSupportKey() : supportKey,
   };
 }
 
@@ -119,7 +124,7 @@ async function writeCard(
   card: ImagerCard,
   deb: CardPackage,
   boot: BootSettings,
-  { code, hotspot, pem }: Secrets,
+  { code, hotspot, pem, supportKey }: Secrets,
 ): Promise<void> {
   const { path, hostName, correctedUserData } = card;
   const { config, cmdline, boards } = boot;
@@ -129,7 +134,7 @@ async function writeCard(
   const own = `name=${hostName}\nrtc=${rtcOf(boards)?.id ?? ""}\n`;
   await write(
     SETTINGS,
-    `sha256=${deb.sha256}\ncode=${code}\nurl=${deb.updateUrl ?? ""}\n${own}hotspot=${hotspotLine(hotspot)}\ncertificate=${btoa(pem)}\n`,
+    `sha256=${deb.sha256}\ncode=${code}\nurl=${deb.updateUrl ?? ""}\n${own}hotspot=${hotspotLine(hotspot)}\ncertificate=${btoa(pem)}\nsupport=${btoa(supportKey)}\n`,
   );
   if (correctedUserData !== null) await write("user-data", correctedUserData);
 

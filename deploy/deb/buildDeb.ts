@@ -4,6 +4,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { REPORTS_URL_FILE } from "../../agent/adapters/systemd/reportsUrl.ts";
 import { PACKAGED_KEYS } from "../../agent/adapters/systemd/updateKeyFiles.ts";
+import { PACKAGED_SUPPORT_KEY } from "../../agent/app/support/supportKeys.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { DeployError } from "../deployError.ts";
 import { pemOf } from "../release/releaseKey.ts";
@@ -41,6 +42,8 @@ export type DebRequest = PackageRequest & {
   readonly updateUrl?: string | undefined;
   /** The address for health reports, with its login. By default the gateway sends none. */
   readonly reportsUrl?: string | undefined;
+  /** The installer's public key for the support tunnel. By default the gateway opens no tunnel. */
+  readonly supportKey?: string;
 };
 
 /**
@@ -69,6 +72,7 @@ export function buildDeb(request: DebRequest): Promise<BuiltDeb> {
     for (const key of request.trust ?? []) await tree.put(`${PACKAGED_KEYS}/${keyId(key)}.pub`, pemOf(key));
     if (request.updateUrl !== undefined) await tree.put(`${HOME}/update-url`, `${request.updateUrl}\n`);
     if (request.reportsUrl !== undefined) await tree.put(REPORTS_URL_FILE, `${request.reportsUrl}\n`);
+    if (request.supportKey !== undefined) await tree.put(PACKAGED_SUPPORT_KEY, `${request.supportKey}\n`);
     for (const { from, to, mode } of systemFiles(ROOT))
       await tree.put(to, sourceText(join(ROOT, from)), mode);
     const described = [...native, ...(await packagesInRootPrograms(ROOT))];

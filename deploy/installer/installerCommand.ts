@@ -16,10 +16,11 @@ import { type BuildRecord, DEFAULT_FOLDER, RECORD, VERSION } from "./installerFo
 import { refuseKeptOptions } from "./keptOptions.ts";
 import { keyFiles, publicKeys } from "./keys.ts";
 import { shownReportsUrl } from "./reportsUrl.ts";
+import { publicSupportKey } from "./supportKey.ts";
 import { carriedUrl } from "./updateUrl.ts";
 
 /** Matches the temporary files that an interrupted write leaves in the folder. One may be a copy of a key. */
-const LEFT_OVER = /^((update|reserve)-key\.|edso_|builds\.).*\.\d+-\d+\.new$/;
+const LEFT_OVER = /^((update|reserve|support)-key\.|edso_|builds\.).*\.\d+-\d+\.new$/;
 const BYTES_PER_MEGABYTE = 1e6;
 
 /** The values of a command's options. */
@@ -60,12 +61,13 @@ export function validVersion(version: string, usage: string): string {
 /** Builds the arm64 package with the folder's public keys, records it for new cards, and returns its path. */
 export async function buildInFolder(folder: string, version: string, record: BuildRecord): Promise<string> {
   const trust = publicKeys(folder);
+  const supportKey = await publicSupportKey(folder);
   const epochSeconds = await sourceEpoch(process.env, ROOT);
   console.log(`Building edso ${version} for the Raspberry Pi. This takes a minute or two.`);
   await bundlePrograms();
   const request = { architecture: "arm64", compression: "gzip", epochSeconds, version, trust } as const;
   const addresses = { updateUrl: carriedUrl(record), reportsUrl: record.reportsUrl };
-  const { path, bytes, sha256 } = await buildDeb({ ...request, ...addresses, out: folder });
+  const { path, bytes, sha256 } = await buildDeb({ ...request, ...addresses, supportKey, out: folder });
   const build = { version, bytes, sha256, keyIds: trust.map(keyId) };
   const builds = [...record.builds.filter((earlier) => !isSameBuild(earlier, build)), build];
   await replaceDurably(join(folder, RECORD), `${JSON.stringify({ ...record, builds }, null, 2)}\n`);

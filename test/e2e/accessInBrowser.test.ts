@@ -84,15 +84,29 @@ if (hasPrograms("the installer's access in the browser", "chromium"))
     withTemporaryDirectory(async (directory) => {
       const key = { fingerprint: `SHA256:${"W".repeat(43)}`, comment: "<b>laptop</b>" };
       const logins = [{ account: "installer", hasPassword: true, keys: [key], hasConnect: false }];
+      const SUPPORT_ID = "5a".repeat(32);
+      let kind = "always";
       let access = {
         logins,
-        loginTimes: { kind: "always", untilMs: 0 },
+        loginTimes: { kind: "always" } as object,
+        tunnel: {
+          isAvailable: true,
+          supportId: SUPPORT_ID,
+          sessions: [
+            { fromMs: 3e12, untilMs: null, isOpen: true },
+            { fromMs: 2e12, untilMs: 2.1e12, isOpen: false },
+          ],
+        },
         canRemoveLogins: true,
         updateKeys: ["0123456789abcdef"],
       };
       const remoteAccess: RemoteAccess = async (request) => {
         if (request === "remove-all") access = { ...access, logins: [], updateKeys: [] };
-        else if (request !== "list") access = { ...access, loginTimes: { kind: request, untilMs: 0 } };
+        else if (request !== "list") {
+          if (request !== "open") kind = request;
+          const open = { kind: kind === "always" ? kind : "open", untilMs: 0 };
+          access = { ...access, loginTimes: request === "open" ? open : { kind } };
+        }
         return { kind: "done", access } as never;
       };
       const household = householdIn(directory, { isInStreet: () => true });
@@ -112,10 +126,20 @@ if (hasPrograms("the installer's access in the browser", "chromium"))
           await phone.does("Only while I have opened support", "Set password");
           await keptCode(phone);
           await phone.go(`${url}/#/data`);
-          for (const text of ["The logins work until", "Nobody can log in now."]) {
+          for (const text of ["also from the internet", "Nobody can log in now."]) {
             await phone.press("Open support for a day");
             await phone.sees(text);
           }
+
+          await phone.press("Let my installer log in at all times");
+          await phone.waitsFor(`!document.body.innerText.includes("Nobody can log in now.")`);
+          await phone.press("Open support for a day");
+          for (const text of ["still connected", SUPPORT_ID]) await phone.sees(text);
+          assert.equal(await pageFlaws(phone), []);
+          await phone.press("Open support for a day");
+          await phone.sees("now ended");
+          assert.equal(access.loginTimes, { kind: "always" });
+
           for (const text of ["broker.example", "<b>laptop</b>", "0123456789abcdef"]) await phone.sees(text);
           await phone.sees("gets a health report every five minutes");
           await phone.press("Send health reports to my installer");

@@ -30,7 +30,7 @@ export async function allowMeasurements({ files, audit }: OwnerAccess, fromMs: n
 }
 
 /**
- * Opens or closes support, or lets the logins work at all times. The update keys stay as they are.
+ * Opens support, or closes it and decides whether the logins work without it. The update keys stay as they are.
  *
  * @throws OwnerError `OWNER_LOGINS_UNCHANGED`
  */
@@ -39,8 +39,9 @@ export async function setLoginTimes(
   kind: LoginTimes["kind"],
 ): Promise<void> {
   const answer = await remote(kind);
-  if (answer.kind !== "done" || answer.access.loginTimes.kind !== kind)
-    throw new OwnerError("OWNER_LOGINS_UNCHANGED");
+  const times = answer.kind === "done" ? answer.access.loginTimes : null;
+  const result = times?.untilMs === undefined ? times?.kind : "open";
+  if (result !== kind) throw new OwnerError("OWNER_LOGINS_UNCHANGED");
 
   await audit({ action: `logins-${kind}` });
 }
@@ -64,8 +65,8 @@ export async function setFirstLoginTimes(
 }
 
 /**
- * Ends the setup code with its sessions, any owner code, the health reports, the logins of a prepared card and, unless
- * the household keeps its updates, the update keys. It can be repeated after a failure.
+ * Ends the setup code with its sessions, any owner code, the health reports, support and the logins of a prepared card
+ * and, unless the household keeps its updates, the update keys. It can be repeated after a failure.
  *
  * @throws OwnerError `OWNER_INSTALLER_NOT_REMOVED`, `OWNER_UNWRITABLE`
  */

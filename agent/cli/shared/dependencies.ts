@@ -25,6 +25,7 @@ import type { Rewind } from "../../ports/rewind.ts";
 import type { OpenedPort } from "../../ports/router.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { PlannedLine } from "../../ports/simulatedLine.ts";
+import type { SupportTunnel, TunnelNodes } from "../../ports/supportTunnel.ts";
 import type { Abstention } from "../../ports/voteJournal.ts";
 import type { Terminal } from "./terminal/terminal.ts";
 
@@ -159,6 +160,7 @@ export interface BaseDependencies extends GatewayAccess {
    */
   openRewind(dataDirectory: string, context: LedgerContext, nowMs: UnixMs): Promise<Rewind>;
   startRelay(plan: RelayPlan): Promise<Relay>;
+  openTunnel(nodes: TunnelNodes): Promise<SupportTunnel>;
   openInvitations(dataDirectory: string): Promise<OpenInvitations>;
   /**
    * Starts the web UI, which stops when it is idle.

@@ -97,6 +97,11 @@ store_hotspot() {
   setting hotspot | must install -m 644 /dev/stdin /var/lib/edso-wifi/hotspot || exit 1
 }
 
+# The installer's folder has the public half of this key.
+store_support_key() {
+  setting support | base64 -d | must install -D -m 600 /dev/stdin /etc/edso/support-key.pem || exit 1
+}
+
 enable_updates() {
   must systemctl enable --now edso-system-update.timer
   [ -n "$(setting url)" ] || return 0
@@ -122,6 +127,7 @@ install_edso() {
   store_setup_code
   store_certificate
   store_hotspot
+  store_support_key
   must dpkg_when_free --configure edso
   sync
   enable_updates

@@ -130,7 +130,13 @@ installer:x:1000:1000::/home/installer:/bin/bash\n`,
 
 const done = (logins: readonly object[], updateKeys: readonly string[], kind = "always") => ({
   kind: "done",
-  access: { logins, loginTimes: { kind }, canRemoveLogins: true, updateKeys },
+  access: {
+    logins,
+    loginTimes: { kind },
+    tunnel: { isAvailable: false, supportId: null, sessions: [] },
+    canRemoveLogins: true,
+    updateKeys,
+  },
 });
 
 /** Returns the day on which the installer's account expires, whether sshd refuses everybody, and whether the timer is on. */
@@ -171,6 +177,52 @@ test("the logins work only while support is open, which ends after a day, and th
     }
 
     assert.equal([await ask("always"), blocksIn(system)], [before, { ...OPEN, hasTimer: false }]);
+  }));
+
+test("logins that always work need support for the tunnel, which a day, the household and the removal end", () =>
+  withCard(async (system) => {
+    const { root, ask, read, write } = system;
+    const tick = () => execFileSync("setpriv", commandOf("edso-support.service", root));
+    const answerTo = async (request: Parameters<RemoteAccess>[0]) => {
+      const answer = await ask(request);
+      return answer.kind === "done" ? answer.access : assert.unreachable();
+    };
+    const always = [{ kind: "always" }, { ...OPEN, hasTimer: false }];
+    write("usr/lib/edso/support-key.pub", `${"5a".repeat(32)}\n`);
+    assert.equal((await answerTo("list")).tunnel, { isAvailable: true, supportId: null, sessions: [] });
+
+    const { loginTimes, tunnel } = await answerTo("open");
+    assert.equal([loginTimes.kind, typeof loginTimes.untilMs, blocksIn(system)], ["always", "number", OPEN]);
+    const key = join(root, "etc/edso/support-key.pem");
+    const der = execFileSync("openssl", ["pkey", "-in", key, "-pubout", "-outform", "DER"]);
+    assert.equal(
+      [tunnel.supportId, fs.statSync(key).mode & 0o777],
+      [der.subarray(-32).toString("hex"), 0o600],
+    );
+
+    write("etc/edso/tunnel-opened", `${read("etc/edso/tunnel-opened").split(" ")[0]} an-earlier-boot 0\n`);
+    tick();
+    assert.equal(blocksIn(system), OPEN, "after a restart");
+
+    write("etc/edso/tunnel-opened", `${Date.now() - DAY_MS}\n`);
+    tick();
+    assert.equal([(await answerTo("list")).loginTimes, blocksIn(system)], always, "after a day");
+
+    assert.is((await answerTo("open")).tunnel.supportId, tunnel.supportId);
+    assert.equal([(await answerTo("always")).loginTimes, blocksIn(system)], always);
+
+    // The former installer knows the support ID, and can therefore find the gateway only while it has that key.
+    await ask("open");
+    const removed = await answerTo("remove-logins");
+    assert.equal([removed.loginTimes, removed.tunnel.supportId], [{ kind: "always" }, null]);
+    assert.is.not((await answerTo("open")).tunnel.supportId, tunnel.supportId);
+
+    write("var/lib/edso-support/1000-7", "2000\n");
+    write("var/lib/edso-support/3000-8", "an-earlier-boot\n");
+    assert.equal((await answerTo("list")).tunnel.sessions, [
+      { fromMs: 3_000, untilMs: null, isOpen: false },
+      { fromMs: 1_000, untilMs: 2_000, isOpen: false },
+    ]);
   }));
 
 test("support that the card has opened lasts a day, although the clock is set meanwhile", () =>

@@ -39,6 +39,7 @@ else {
   let code = "";
   let pem = "";
   let hotspot = {};
+  let supportKey = "";
 
   test.before.each(async () => {
     await system.run("dpkg", "--force-remove-reinstreq", "--purge", "edso");
@@ -49,7 +50,7 @@ else {
     await world.put("/root/architecture", "arm64\n");
     writeImagerCard(system.path(BOOT));
     await withTemporaryDirectory(async (folder) => {
-      ({ code, hotspot, pem } = await prepareCard(
+      ({ code, hotspot, pem, supportKey } = await prepareCard(
         system.path(BOOT),
         writeInstallerFolder(folder, deb, URL),
         [],
@@ -67,6 +68,8 @@ else {
     assert.is((await system.run("stat", "--format=%a %U", CERTIFICATE)).out, "600 edso\n");
     assert.is(await world.read("/var/lib/edso-wifi/hotspot"), `edso-oak-1 ${hotspot.password}\n`);
     assert.is((await system.run("stat", "--format=%a %U %G", "/var/lib/edso-wifi")).out, "750 root edso\n");
+    assert.is(await world.read("/etc/edso/support-key.pem"), supportKey);
+    assert.is((await system.run("stat", "--format=%a %U", "/etc/edso/support-key.pem")).out, "600 root\n");
     assert.is(await world.read("/etc/edso/update.conf"), `EDSO_UPDATE_URL=${URL}\n`);
     const units = ["edso-page.service", "edso-status.path", "edso-update.timer", "edso-system-update.timer"];
     const states = await system.run("systemctl", "--root=/", "is-enabled", ...units);

@@ -66,6 +66,12 @@ async function assertCardPackage(version: string, url = UPDATE_URL): Promise<voi
   const carried = 'dpkg-deb --fsys-tarfile "$0" | tar --extract --to-stdout ./usr/lib/edso/$1';
   assert.is(await runTool("sh", ["-c", carried, card.path, "update-url"]), `${url}\n`);
   assert.is(await runTool("sh", ["-c", carried, card.path, "reports-url"]), `${REPORTS_URL}\n`);
+  const publicHalf =
+    'openssl pkey -in "$0" -pubout -outform DER | tail -c 32 | od -An -vtx1 | tr -d " \\n"; echo';
+  assert.is(
+    await runTool("sh", ["-c", carried, card.path, "support-key.pub"]),
+    await runTool("sh", ["-c", publicHalf, join(folder, "support-key.pem")]),
+  );
   const listed = await runTool("dpkg-deb", ["--contents", card.path]);
   assert.equal(listed.match(new RegExp(`(?<=${PACKAGED_KEYS}/)\\w+(?=\\.pub)`, "g")), card.keyIds.toSorted());
 }
@@ -117,6 +123,8 @@ test("signing refuses an update that gateways would not accept, before the build
 
 test("the reserve key signs an update that replaces a lost update key and the update URL", async () => {
   const trusted = keysInFolder();
+  // A folder of release 0.5.0 has no support key either.
+  rmSync(join(folder, "support-key.pem"));
   rmSync(join(folder, "update-key.pem"));
   assertRefused("INSTALLER_KEY_MISSING", "sign", ["--version", NEWER]);
   rmSync(join(folder, "update-key.pub"));

@@ -61,6 +61,9 @@ test("systemd finds no fault in them", () =>
       "edso-outbound.socket",
       "edso-outbound@.service",
       "edso-relay.service",
+      "edso-tunnel.service",
+      "edso-tunnel-ssh.socket",
+      "edso-tunnel-ssh@.service",
     ];
     const told = await analyze("verify", "--man=no", ...names.map((name) => join(folder, name)));
     // These units refer to edso.service, which has settings that older systemd versions do not know.

@@ -245,7 +245,7 @@ export const ROWS: readonly Row[] = [
     from: /^deploy\/card\//,
     may: [
       /^deploy\//,
-      /^agent\/(core\/|input\/|app\/access\/selfSigned\.ts$)/,
+      /^agent\/(core\/|input\/|app\/(access\/selfSigned|support\/support(Ids|Keys))\.ts$)/,
       /^firmware-config\/(?!main\.ts$)/,
       NODE,
       NPM,
@@ -258,7 +258,7 @@ export const ROWS: readonly Row[] = [
       /^deploy\//,
       /^agent\/(codes|core|files|input|config)\//,
       /^agent\/base\/(backOff|socketLock)\.ts$/,
-      /^agent\/app\/doctor\/nameFaults\.ts$/,
+      /^agent\/app\/(doctor\/nameFaults|support\/supportKeys)\.ts$/,
       /^agent\/adapters\/(systemd\/(update(Report|KeyFiles)|reportsUrl)|machine\/webUi|signer\/keyFiles)\.ts$/,
       /^agent\/ui\/manual\/searchIndex\.ts$/,
       /^agent\/cli\/shared\/terminal\/question\.ts$/,

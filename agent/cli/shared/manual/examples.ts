@@ -62,6 +62,7 @@ export const EXAMPLES: readonly Example[] = [
   ["edso codes METER", "Explain every code that begins with METER."],
   ["edso selftest", "Test the hardware of a running gateway, and write a report to send in."],
   ["edso report", "Review a support report, then save it."],
+  ["edso support config", "Print the entry with which ssh reaches oak-1.edso."],
   ["edso config check", "Check edso.yaml after editing it."],
   ["edso config show --origin", "Show every setting and where its value comes from."],
   ["edso config set log.level debug", "Change a setting of the running gateway."],

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { Login, LoginTimes, RemoteAccessView } from "../../../ports/remoteAccess.ts";
+import type { Login, RemoteAccessView } from "../../../ports/remoteAccess.ts";
 import type { PartiesView } from "../../../web/access/partiesView.ts";
 import { refreshOwner } from "../../frame/session.ts";
 import { type Answer, act, askHousehold, Secret } from "../../gateway.ts";
@@ -15,6 +15,7 @@ import { laterTexts } from "../laterTexts.ts";
 import { t } from "../messages.ts";
 import { faultOf } from "../owner.ts";
 import { SwitchRow } from "../switchRow.tsx";
+import { SupportRows } from "./support.tsx";
 
 type Send = (action: string, body: object) => Promise<Fault | null>;
 type Props = PartiesView & { readonly send: Send };
@@ -88,8 +89,8 @@ function Installer({ remote, reports, measurementsUntilMs: untilMs, send }: Prop
           />
         )}
         {access?.canRemoveLogins && (
-          <LoginSwitches
-            times={access.loginTimes}
+          <SupportRows
+            {...access}
             onChoose={(loginTimes) => action.run(() => send("logins", { loginTimes }))}
           />
         )}
@@ -113,31 +114,6 @@ function Installer({ remote, reports, measurementsUntilMs: untilMs, send }: Prop
         <Button onClick={() => setStep("warned")}>{texts.remove}</Button>
       )}
     </Section>
-  );
-}
-
-function LoginSwitches(props: {
-  readonly times: LoginTimes;
-  onChoose(kind: LoginTimes["kind"]): void;
-}): VNode {
-  const { times, onChoose } = props;
-  const texts = laterTexts.access.installer;
-  const switchOf = (kind: "always" | "open") => ({
-    id: `logins-${kind}`,
-    isOn: times.kind === kind,
-    onToggle: () => onChoose(times.kind === kind ? "closed" : kind),
-  });
-  return (
-    <>
-      <SwitchRow {...switchOf("always")} {...texts.always} />
-      {times.kind !== "always" && (
-        <SwitchRow
-          {...switchOf("open")}
-          name={texts.support}
-          text={times.kind === "open" ? texts.supportUntil(timeText(times.untilMs)) : texts.supportClosed}
-        />
-      )}
-    </>
   );
 }
 

@@ -1,6 +1,6 @@
 /** `npm run card` on the cards that installers have, and on the drives that they name by mistake. */
 import { spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
+import { createHash, createPublicKey } from "node:crypto";
 import {
   appendFileSync,
   mkdirSync,
@@ -64,14 +64,14 @@ test("adds the package, its address and a code, and keeps Imager's settings byte
     const kept = ["user-data", "meta-data", "network-config", "config.txt"];
     const before = kept.map(read);
     const cmdline = read("cmdline.txt");
-    const { hostName, code, wifiNames, hotspot, pem } = await prepare();
+    const { hostName, code, wifiNames, hotspot, pem, supportKey } = await prepare();
     assert.equal([hostName, wifiNames], ["oak-1", []]);
     assert.equal(kept.map(read), before);
     assert.is(read("cmdline.txt"), `${cmdline} cgroup_enable=memory`);
     assert.is(read("edso/edso.deb"), "first package");
     assert.is(
       read("edso/settings"),
-      `sha256=${deb.sha256}\ncode=${code}\nurl=${URL}\nname=oak-1\nrtc=\nhotspot=edso-oak-1 ${hotspot.password}\ncertificate=${btoa(pem)}\n`,
+      `sha256=${deb.sha256}\ncode=${code}\nurl=${URL}\nname=oak-1\nrtc=\nhotspot=edso-oak-1 ${hotspot.password}\ncertificate=${btoa(pem)}\nsupport=${btoa(supportKey)}\n`,
     );
     assert.match(read("vendor-data"), /^#cloud-boothook\n#!\/bin\/sh\n/);
     assert.match(read("status.txt"), /^The card is prepared/);
@@ -253,7 +253,7 @@ test("the label has the fingerprint of the card's certificate, which changes onl
 
     await prepare();
     assert.is(fingerprint(), first);
-    edit("edso/settings", /.{200}\n$/, "");
+    edit("edso/settings", /.{200}(?=\nsupport=)/, "");
     assert.match(labelText(await prepare()), fingerprint());
     assert.is.not(fingerprint(), first);
   }));
@@ -310,6 +310,19 @@ test("the command prints the label, and refuses a board that is unknown or that 
     assert.match(card([], { npm_config_board: "rs485-can-hat" }).stderr, "npm did not pass --board on");
     const [, code] = /^Address +http:..oak-1.local.\nSetup code +(\S+)$/m.exec(card([]).stdout) ?? [];
     assert.match(read("edso/settings"), `code=${code}\n`);
+
+    // The card keeps its support key, and an earlier card keeps the name too.
+    const list = join(folder, "support-ids.txt");
+    const pem = atob(/^support=(.*)/m.exec(read("edso/settings"))[1]);
+    const id = createPublicKey(pem).export({ type: "spki", format: "der" }).subarray(-32).toString("hex");
+    const both = `oak-1 ${"5a".repeat(32)}\noak-1 ${id}\n`;
+    assert.is(readFileSync(list, "utf8"), `oak-1 ${id}\n`);
+    writeFileSync(list, both.replaceAll("\n", "\r\n"));
+    card([]);
+    assert.is(readFileSync(list, "utf8"), both);
+
+    writeFileSync(list, `${both}oak-2\n`);
+    assert.match(card([]).stderr, /^CARD_NOT_WRITTEN: .*line 3 of/s);
   }));
 
 test.run();
