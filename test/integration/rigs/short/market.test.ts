@@ -54,6 +54,7 @@ testShortRuns([
   { rig: "pi-5", does: "loads and prints its usage", prints: [/^npm run rig -- pi-5$/m] },
   { rig: "systemd", does: "loads and prints its usage", prints: [/^npm run rig -- systemd/m] },
   { rig: "street-systemd", does: "loads and prints its usage", prints: [/^npm run rig -- street-systemd/m] },
+  { rig: "card-writes", does: "loads and prints its usage", prints: [/^npm run rig -- card-writes/m] },
   { rig: "region-systemd", does: "loads and prints its usage", prints: [/^npm run rig -- region-systemd/m] },
   { rig: "from-zip", does: "loads and prints its usage", prints: [/^npm run rig -- from-zip$/m] },
   { rig: "debian-13", does: "loads and prints its usage", prints: [/^npm run rig -- debian-13/m] },
