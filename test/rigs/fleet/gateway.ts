@@ -41,6 +41,7 @@ export class Gateway {
       command: [...inside, ...own, process.execPath, PROGRAM],
       settings: {
         ...Object.fromEntries(ofUnit),
+        EDSO_CLOCK_TRUST: "assume",
         RUNTIME_DIRECTORY: "/run/edso",
         NODE_EXTRA_CA_CERTS: url === null ? "" : certificate,
       },

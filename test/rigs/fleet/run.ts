@@ -12,7 +12,6 @@ import { FleetServer } from "../../support/network/fleetServer.ts";
 import { withCommandStreet } from "../../support/processes/commandStreet.ts";
 import { buildProgram, PROGRAM, removeProgram } from "../chaos/program.ts";
 import { Lab } from "../homes/lab.ts";
-import { startDht } from "../homes/labDht.ts";
 import { readHomesOptions } from "../homes/options.ts";
 import { HomesStreet } from "../homes/street.ts";
 import { endOfRun, positionalsOf, runRig } from "../rig.ts";
@@ -67,7 +66,7 @@ async function run() {
 
       const options = readHomesOptions([
         ...Array(OAK_HOMES).fill("nat"),
-        "--auto-connect",
+        "--relay",
         `--interval-seconds=${INTERVAL_SECONDS}`,
       ]);
       for (const name of Object.keys(ELM)) await elm.enrol(name);
@@ -75,6 +74,7 @@ async function run() {
       for (const name of Object.keys(ELM))
         copyFileSync(elm.path("genesis.cbor"), elm.path(name, "genesis.cbor"));
       const oak = await HomesStreet.layOut(options, lab, PROGRAM);
+      oak.relay.start();
 
       const start = (name, data, url, home) =>
         new Gateway({
@@ -115,11 +115,10 @@ async function run() {
   return totals;
 }
 
-/** The DHT and the simulated gateways end when the lab is removed. */
+/** The simulated gateways end when the lab is removed. */
 async function startServers(lab, server, directory): Promise<void> {
   await lab.raiseFirewalls();
   await lab.sh(OAK_HOMES, `nft -f - <<END\n${COUNTER}\nEND`);
-  await startDht(lab);
   writeHistory(directory, SIMULATED);
   await server.start();
 
@@ -134,7 +133,10 @@ async function startServers(lab, server, directory): Promise<void> {
 /** Compares gateways that report, fail to report or have no address, after their first three reports. */
 async function measureCosts({ lab, signal, named }): Promise<void> {
   const counted = async () => Number(/bytes (\d+)/.exec(await lab.sh(OAK_HOMES, "nft list counters"))[1]);
-  await sleep(2.5 * MINUTE_MS, null, { signal });
+
+  // The first report also asks for the time and gets the certificate, so the count begins after it.
+  while ((await counted()) === 0) await sleep(1_000, null, { signal });
+  await sleep(REPORT_EVERY_MS / 3, null, { signal });
   const before = await counted();
   await sleep(2 * REPORT_EVERY_MS, null, { signal });
   const perDay = (((await counted()) - before) / 2) * (DAY_MS / REPORT_EVERY_MS);
