@@ -1,9 +1,7 @@
 /** Connects a running agent to its installer's Prometheus. It is loaded only if the package has an address. */
-import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
 import { remoteWrite } from "../adapters/fleet/remoteWrite.ts";
 import { allowsReports } from "../app/fleet/reportsChoice.ts";
-import { OwnerFiles } from "../config/stored/ownerFiles.ts";
 import type { AgentModules } from "../services/agentModules.ts";
 import type { Closers } from "../services/base/closers.ts";
 import { Reporter } from "../services/fleet/reporter.ts";
@@ -17,12 +15,11 @@ export function startReports(
   { agent, clock, logger }: Reported,
   closers: Closers,
 ): void {
-  const files = new OwnerFiles(dataDirectory, randomBytes);
   const stopping = new AbortController();
   const reporter = new Reporter({
     sender: { gateway: hostname(), street: agent.ledger.next.genesis.microgridId },
     status: () => agent.view.status(),
-    isAllowed: () => allowsReports(files),
+    isAllowed: () => allowsReports(dataDirectory),
     send: remoteWrite({ url: url.href, stopped: stopping.signal }),
     clock,
     logger,

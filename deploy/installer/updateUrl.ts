@@ -34,8 +34,7 @@ export function publishingAdvice({ updateUrl, formerUrls = [] }: BuildRecord): r
   const lines = [];
   if (updateUrl !== null)
     lines.push(`Or publish it at ${updateUrl}, which gateways with that URL check once a day.`);
-  if (updateUrl !== null)
-    lines.push("A gateway that had another URL, or none, gets this one with the update.");
+  if (updateUrl !== null) lines.push("If that URL is new, a gateway gets it with the update.");
   else if (formerUrls.length > 0) lines.push("A gateway that installs it no longer checks for updates.");
 
   const earlier = formerUrls.filter((url) => url !== updateUrl && !isExampleUrl(url));

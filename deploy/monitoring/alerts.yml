@@ -102,48 +102,57 @@ groups:
         expr: last_over_time(edso_report_fault_timestamp_seconds[12m]) >= on (instance, street) group_left edso:gateway_reported_seconds
 
       # Gateways report every five minutes. Those whose last reports are less than six minutes apart fell silent
-      # together, so only their street, or the whole fleet, gets an alert.
+      # together, so only their street, or the whole fleet, gets an alert. They need as long to return.
       - alert: EdsoGatewaySilent
         expr: time() - edso:gateway_reported_seconds > 720 and on (instance, street) edso:street_reported_seconds - on (street) group_right edso:gateway_reported_seconds > 360
-        for: 4m
+        for: 6m
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.instance }} in {{ $labels.street }} has not reported for {{ $value | humanizeDuration }}"
           runbook: "edso fleet; ask the household about its power, its internet and the reports under My data"
       - alert: EdsoStreetSilent
         expr: time() - edso:street_reported_seconds > 720 and scalar(max(edso:street_reported_seconds)) - edso:street_reported_seconds > 360
-        for: 4m
+        for: 6m
         labels: { severity: critical }
         annotations:
           summary: "No gateway in {{ $labels.street }} has reported for {{ $value | humanizeDuration }}"
           runbook: "edso fleet; ask a household about the street's power and internet"
       - alert: EdsoFleetSilent
         expr: time() - max(edso:street_reported_seconds) > 720
-        for: 4m
+        for: 6m
         labels: { severity: critical }
         annotations:
           summary: "No gateway at all has reported for {{ $value | humanizeDuration }}"
           runbook: "edso fleet; check the proxy, its certificate and the gateways' login"
 
-      # A neighbour's fault has its own alert, and every gateway reports the faults of its street.
-      - alert: EdsoGatewayFault
-        expr: count by (instance, street) (edso:fault_reported_seconds{part!~"neighbours|prices", code!="LEDGER_STANDS"})
+      # An error about the neighbours or the prices concerns the whole street.
+      - record: edso:gateway_errors
+        expr: count by (instance, street, part) (edso:fault_reported_seconds{severity="error", part!~"neighbours|prices", code!="LEDGER_STANDS"})
+      - alert: EdsoGatewayError
+        expr: edso:gateway_errors
         for: 10m
-        labels: { severity: warning }
+        labels: { severity: critical }
         annotations:
-          summary: '{{ $labels.instance }} in {{ $labels.street }} reports{{ range printf "count by (code) (edso:fault_reported_seconds{instance=%q, street=%q})" $labels.instance $labels.street | query | sortByLabel "code" }} {{ .Labels.code }}{{ end }}'
+          summary: '{{ $labels.instance }} in {{ $labels.street }} reports{{ range printf "count by (code) (edso:fault_reported_seconds{instance=%q, street=%q, part=%q})" $labels.instance $labels.street $labels.part | query | sortByLabel "code" }} {{ .Labels.code }}{{ end }}'
           runbook: "edso fleet; edso codes CODE"
-      - alert: EdsoStreetStands
+      - alert: EdsoNotSettling
         expr: count by (street) (edso:fault_reported_seconds{code="LEDGER_STANDS"})
         for: 10m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $value }} gateways in {{ $labels.street }} are not settling intervals"
+          summary: "{{ $value }} of the gateways in {{ $labels.street }} settle no intervals"
           runbook: "edso fleet; edso codes LEDGER_STANDS"
-      - alert: EdsoStreetPrices
-        expr: count by (street, code) (edso:fault_reported_seconds{part="prices"})
+      # Faults about the neighbours are effects while a gateway of the street is overdue or settles nothing.
+      - alert: EdsoWarning
+        expr: >-
+          count by (street, code) (
+            edso:fault_reported_seconds{part!="neighbours", code!="LEDGER_STANDS"} unless on (instance, street) edso:gateway_errors
+            or edso:fault_reported_seconds{part="neighbours"} unless on (street) (
+              time() - edso:gateway_reported_seconds > 420 or edso:gateway_errors or edso:fault_reported_seconds{code="LEDGER_STANDS"}
+            )
+          )
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.street }} has the fault {{ $labels.code }}"
-          runbook: "edso codes {{ $labels.code }}"
+          summary: '{{ $labels.code }} in {{ $labels.street }}, reported by{{ range printf "count by (instance) (edso:fault_reported_seconds{street=%q, code=%q})" $labels.street $labels.code | query | sortByLabel "instance" }} {{ .Labels.instance }}{{ end }}'
+          runbook: "edso fleet; edso codes {{ $labels.code }}"

@@ -8,6 +8,7 @@ import { CLAIM_CODE_FILE_NAME } from "../../config/stored/claimCodeFile.ts";
 import { type OwnerChoices, OwnerError } from "../../config/stored/ownerFiles.ts";
 import { DAY_MS } from "../../core/units.ts";
 import type { LoginTimes, RemoteAccess } from "../../ports/remoteAccess.ts";
+import { allowReports } from "../fleet/reportsChoice.ts";
 import type { OwnerAccess } from "./ownerAccess.ts";
 
 export type InstallerAccess = OwnerAccess & {
@@ -82,6 +83,7 @@ export async function removeInstaller(access: InstallerAccess, keepsUpdates: boo
 
   await files.renewSetupCode();
   await access.endSetupSessions();
-  await files.choose({ setupReadsFromMs: null, allowsReports: false });
+  await files.choose({ setupReadsFromMs: null });
+  await allowReports(access, false);
   await audit({ action: keepsUpdates ? "installer-logins-removed" : "installer-removed" });
 }

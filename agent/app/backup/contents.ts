@@ -26,7 +26,8 @@ import { MAX_GENESIS_FILE_BYTES } from "../../core/membership/genesisFile.ts";
 import type { Height } from "../../core/units.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { MAX_CONFIG_BYTES } from "../../input/configError.ts";
-import { CERTIFICATE_PATHS, MAX_PEM_BYTES } from "../access/certificates.ts";
+import { MAX_PEM_BYTES } from "../access/certificates.ts";
+import { OWNER_PATHS } from "./ownerPaths.ts";
 import { MAX_SEALED_BYTES } from "./sealedFile.ts";
 import { damaged } from "./sealing.ts";
 
@@ -54,7 +55,7 @@ const MAX_NAME_CHARACTERS = 64;
 const AT = " at ";
 /** The only paths that a backup may contain, so that a restore cannot write anywhere else. */
 const PATH = new RegExp(
-  `^((edso|bill)\\.yaml|accounts/(revisions|tenants|bank-details|bank-imports|bill-texts)\\.json|genesis\\.cbor|enrolment\\.cbor|owner/(gateway|certificate)\\.pem|${KEYS_DIRECTORY}/[a-z]+(-\\d+)?\\.key|${DEFINITIONS_DIRECTORY}/[^/\\0]+\\.[yY][aA]?[mM][lL])$`,
+  `^((edso|bill)\\.yaml|accounts/(revisions|tenants|bank-details|bank-imports|bill-texts)\\.json|genesis\\.cbor|enrolment\\.cbor|owner/((gateway|certificate)\\.pem|reports)|${KEYS_DIRECTORY}/[a-z]+(-\\d+)?\\.key|${DEFINITIONS_DIRECTORY}/[^/\\0]+\\.[yY][aA]?[mM][lL])$`,
 );
 
 /** One file, with its path relative to the data directory. */
@@ -81,7 +82,7 @@ const contentsDecoder = tuple(
 
 /**
  * Reads every file that is needed to rebuild the gateway on a new disk. The genesis, the enrolment and the
- * certificates for HTTPS are included if they exist.
+ * owner's files are included if they exist.
  *
  * @throws FileError, ConfigError
  */
@@ -93,7 +94,7 @@ export async function gatherFiles(configFile: string, config: Config): Promise<r
     ...keys.map((name) => [name, join(dataDirectory, name), MAX_KEY_BYTES] as const),
     [GENESIS_FILE_NAME, genesisFile, MAX_GENESIS_FILE_BYTES] as const,
     [ENROLMENT_FILE_NAME, join(dataDirectory, ENROLMENT_FILE_NAME), MAX_ENROLMENT_BYTES] as const,
-    ...CERTIFICATE_PATHS.map((name) => [name, join(dataDirectory, name), MAX_PEM_BYTES] as const),
+    ...OWNER_PATHS.map((name) => [name, join(dataDirectory, name), MAX_PEM_BYTES] as const),
     ...SETTINGS_FILES.map((name) => [name, join(dataDirectory, name), MAX_ACCOUNTS_JSON_BYTES] as const),
     ...[...definitions].map(([name, file]) => [name, file, MAX_CONFIG_BYTES] as const),
   ];
@@ -175,9 +176,7 @@ export function readContents(encoded: Uint8Array, path: string): BackupContents 
  * GridAdmin has signed one, and a gateway that is listed in the genesis needs no enrolment.
  */
 function absent(error: unknown, name: string): null {
-  const mayBe = [GENESIS_FILE_NAME, ENROLMENT_FILE_NAME, ...CERTIFICATE_PATHS, ...SETTINGS_FILES].includes(
-    name,
-  );
+  const mayBe = [GENESIS_FILE_NAME, ENROLMENT_FILE_NAME, ...OWNER_PATHS, ...SETTINGS_FILES].includes(name);
   if (mayBe && error instanceof Error && "code" in error && error.code === "CLI_FILE_MISSING") return null;
   throw error;
 }

@@ -9,13 +9,14 @@ import type { CopyOutcome, OwnCopyStore } from "../../ports/copies.ts";
 import type { RecordFiles } from "../../ports/records.ts";
 import { storedBackupCode } from "./backupCodeFile.ts";
 import type { BackupCopier, GatherContents } from "./backupCopier.ts";
+import { OWNER_PATHS } from "./ownerPaths.ts";
 
 /**
  * Writing a file changes its folder, and each change of the accounts adds to their history. A daily comparison of all
  * files finds the rest, such as a meter definition that was edited in place.
  */
 const WATCHED = [
-  ...["keys", "enrolment.cbor", "neighbours-at", "owner/gateway.pem", "owner/certificate.pem", "grid-admin"],
+  ...["keys", "enrolment.cbor", "neighbours-at", ...OWNER_PATHS, "grid-admin"],
   ...["statements", "differences", "points.tx", "bill.yaml", "definitions"],
   ...["accounts", "accounts/history", "accounts/mail", "accounts/sheets"],
   ...["community", "community/accounts", "community/accounts/history", "community/accounts/mail"],

@@ -13,13 +13,13 @@ import { noteCopyContinued } from "../../config/stored/copyLineageFile.ts";
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { LOST_SERIES, METER_SERIES_FILE, MQTT_SENSORS_FILE } from "../../config/stored/seriesFiles.ts";
 import type { Identity } from "../../ports/signer.ts";
-import { CERTIFICATE_PATHS } from "../access/certificates.ts";
 import { makeGatewayOwn } from "../access/makeGatewayOwn.ts";
 import { countBatches } from "../accounts/sepa/batchFiles.ts";
 import { configTextOf, KEYS_DIRECTORY, type StoredFile } from "./contents.ts";
 import { fillDirectory } from "./directory.ts";
 import { readPiece } from "./fullContents.ts";
 import type { OpenedBackup } from "./openedBackup.ts";
+import { OWNER_PATHS } from "./ownerPaths.ts";
 import { type HistoryTools, type RestoredLedger, restoreHistory } from "./restoreHistory.ts";
 import { writePieces } from "./writePieces.ts";
 
@@ -55,10 +55,8 @@ export async function restoreGateway(
   const write = (some: readonly StoredFile[], mode = PUBLIC_MODE) => writePieces(directory, some, mode);
   const writeText = (name: string, text: string) => write([[name, new TextEncoder().encode(text)]]);
   const keys = files.filter(([name]) => name.startsWith(`${KEYS_DIRECTORY}/`));
-  const certificates = files.filter(([name]) => CERTIFICATE_PATHS.includes(name));
-  const others = files.filter(
-    (one) => ![...keys, ...certificates].includes(one) && one[0] !== CONFIG_FILE_NAME,
-  );
+  const owners = files.filter(([name]) => OWNER_PATHS.includes(name));
+  const others = files.filter((one) => ![...keys, ...owners].includes(one) && one[0] !== CONFIG_FILE_NAME);
   let ledger: RestoredLedger | null = null;
   await fillDirectory(directory, interrupted, async () => {
     await write(others.filter(([name]) => name === GENESIS_FILE_NAME));
@@ -76,8 +74,8 @@ export async function restoreGateway(
     await tools.loadIdentity(join(directory, KEYS_DIRECTORY));
     await writeText(SCHEMA_FILE_NAME, `${JSON.stringify(configJsonSchema(), null, 2)}\n`);
     // The web UI of a new card has already made a certificate.
-    for (const [name] of certificates) await rm(join(directory, name), { force: true });
-    await write(certificates, SECRET_MODE);
+    for (const [name] of owners) await rm(join(directory, name), { force: true });
+    await write(owners, SECRET_MODE);
     await makeGatewayOwn(directory);
     await writeText(CONFIG_FILE_NAME, configText);
   });

@@ -9,8 +9,8 @@ import { mkdir, readdir, rename, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { OWNER_DIRECTORY } from "../../config/stored/ownerFiles.ts";
 import { renameDurably, syncDirectory } from "../../files/durableFile.ts";
-import { CERTIFICATE_PATHS } from "../access/certificates.ts";
 import { makeGatewayOwn } from "../access/makeGatewayOwn.ts";
+import { OWNER_PATHS } from "./ownerPaths.ts";
 
 /** Holds the uploaded file and the restored gateway. */
 export const RESTORING_DIRECTORY = "restoring";
@@ -51,7 +51,7 @@ export async function finishRestore(dataDirectory: string): Promise<void> {
     await makeGatewayOwn(dataDirectory);
 
     // The owner's folder also holds the sessions and the audit log, which stay.
-    for (const path of CERTIFICATE_PATHS.filter((one) => existsSync(join(ready, one)))) {
+    for (const path of OWNER_PATHS.filter((one) => existsSync(join(ready, one)))) {
       await mkdir(join(dataDirectory, OWNER_DIRECTORY), { recursive: true, mode: 0o700 });
       await renameDurably(join(ready, path), join(dataDirectory, path));
     }

@@ -41,8 +41,6 @@ const choices = z.object({
   keepsProfile: z.boolean(),
   /** When the owner allowed the setup code to read measurements for a day. */
   setupReadsFromMs: z.int().nullable().default(null),
-  /** Whether the installer gets health reports. It is absent until the household has chosen. */
-  allowsReports: z.boolean().optional(),
   keys: z.array(
     z.object({
       name: z.string(),

@@ -17,7 +17,7 @@ export type ReporterModules = {
   readonly sender: Pick<HealthReport, "gateway" | "street">;
   readonly status: () => Promise<StatusView>;
   /** Returns false while the household has ended the reports. */
-  readonly isAllowed: () => Promise<boolean>;
+  readonly isAllowed: () => boolean;
   readonly send: ReportChannel;
   readonly clock: TickClock;
   readonly logger: Pick<Logger, "warn" | "error">;
@@ -64,7 +64,7 @@ export class Reporter {
 
   async #report(): Promise<void> {
     const { sender, status, isAllowed, send, logger } = this.#modules;
-    this.#failure = (await isAllowed()) ? await send({ ...sender, ...reportedPartOf(await status()) }) : null;
+    this.#failure = isAllowed() ? await send({ ...sender, ...reportedPartOf(await status()) }) : null;
 
     this.#failures = this.#failure === null ? 0 : this.#failures + 1;
     if (this.#failures === LASTING_FAILURES) logger.warn("reports.failed", { ...this.#failure });

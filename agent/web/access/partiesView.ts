@@ -27,7 +27,7 @@ export async function partiesView(modules: PageModules): Promise<PartiesView> {
     feeds: await feedsOf(modules),
     remote: await remoteAccess("list"),
     updateHost: setup?.isAutomatic ? setup.host : null,
-    reports: host === null ? null : { host, isAllowed: await allowsReports(household.files) },
+    reports: host === null ? null : { host, isAllowed: allowsReports(household.files.dataDirectory) },
     measurementsUntilMs: measurementsAllowedUntil(await household.files.choices(), clock.nowMs()),
   };
 }

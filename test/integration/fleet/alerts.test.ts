@@ -15,8 +15,10 @@ const BEGIN = 21;
 const END = 60;
 /** Each gateway reports at these minutes of five. */
 const GATEWAYS = { "oak-1": 0, "oak-2": 1, "oak-3": 4, "elm-1": 0, "elm-2": 2, "elm-3": 4 };
-const fault = (code, part) => ({ code, severity: "error", part });
-const OFFLINE = fault("PEER_OFFLINE", "neighbours");
+const fault = (code, part, severity = "error") => ({ code, severity, part });
+const OFFLINE = fault("PEER_OFFLINE", "neighbours", "warning");
+/** One gateway has this warning all the time. Its alert must hide no other. */
+const STANDING = fault("BACKUP_NO_CODE", "books", "warning");
 
 /** `during` returns a gateway's faults while the event lasts, or null if it sends nothing. */
 const EVENTS = {
@@ -32,15 +34,23 @@ const EVENTS = {
   "a full disk": {
     during: (name) =>
       name === "oak-1" ? [fault("DISK_SPACE_LOW", "disk"), fault("STORE_WRITE", "disk")] : [],
-    alert: 'alertname="EdsoGatewayFault", instance="oak-1", street="oak"',
+    alert: 'alertname="EdsoGatewayError", instance="oak-1", street="oak"',
+  },
+  "a failed update": {
+    during: (name) => (name === "oak-1" ? [fault("UPDATE_UNHEALTHY", "software", "warning")] : []),
+    alert: 'alertname="EdsoWarning", street="oak"',
+  },
+  "a dead neighbour that never reported": {
+    during: (name) => (name.startsWith("elm") ? [OFFLINE] : []),
+    alert: 'alertname="EdsoWarning", street="elm"',
   },
   "a standstill": {
     during: (name) => (name.startsWith("oak") ? [fault("LEDGER_STANDS", "books"), OFFLINE] : []),
-    alert: 'alertname="EdsoStreetStands", street="oak"',
+    alert: 'alertname="EdsoNotSettling", street="oak"',
   },
   "missing prices": {
     during: (name) => (name.startsWith("elm") ? [fault("PRICES_NOT_SET", "prices")] : []),
-    alert: 'alertname="EdsoStreetPrices", street="elm"',
+    alert: 'alertname="EdsoWarning", street="elm"',
   },
   "one lost report": {
     during: (name, minute) => (name === "oak-1" && minute === 25 ? null : []),
@@ -53,6 +63,7 @@ function seriesOf(during) {
   for (const [gateway, first] of Object.entries(GATEWAYS))
     for (let minute = first; minute < MINUTES; minute += 5) {
       const faults = minute >= BEGIN && minute < END ? during(gateway, minute) : [];
+      if (gateway === "oak-1") faults?.push(STANDING);
       const report = { gateway, street: gateway.slice(0, 3), version: "1", faults, unsettledIntervals: 0 };
       for (const { labels, value } of faults ? reportSamples(report, minute * 60_000) : []) {
         const name = `{${Object.entries(labels).map(([label, text]) => `${label}="${text}"`)}}`;
@@ -64,7 +75,7 @@ function seriesOf(during) {
 
 function firing(range, minute, alert) {
   return {
-    expr: `group by (alertname, instance, street) (last_over_time(ALERTS{alertstate="firing"}[${range}]))`,
+    expr: `group by (alertname, instance, street) (last_over_time(ALERTS{alertstate="firing", code!="BACKUP_NO_CODE"}[${range}]))`,
     eval_time: `${minute}m`,
     exp_samples: alert ? [{ labels: `{${alert}}`, value: 1 }] : [],
   };
@@ -73,7 +84,14 @@ function firing(range, minute, alert) {
 function promtool(tests) {
   return withTemporaryDirectory(async (directory) => {
     const file = join(directory, "test.yml");
-    writeFileSync(file, JSON.stringify({ rule_files: [ALERTS], tests: [{ interval: "1m", ...tests }] }));
+    writeFileSync(
+      file,
+      JSON.stringify({
+        rule_files: [ALERTS],
+        evaluation_interval: "15s",
+        tests: [{ interval: "1m", ...tests }],
+      }),
+    );
     const { status, stdout, stderr } = spawnSync("promtool", ["test", "rules", file], { encoding: "utf8" });
     assert.is(status, 0, stdout + stderr);
   });
@@ -93,10 +111,10 @@ if (hasPrograms("the alerts for health reports", "promtool")) {
 
   test("a gateway's alert names its faults, and the dashboard's queries show them", () => {
     const { panels } = JSON.parse(readFileSync(join(ALERTS, "../fleet.json"), "utf8"));
-    const rows = [1, 1, 1, 0, 2, 1, 2];
+    const rows = [1, 1, 1, 0, 3, 1, 2];
     const exp_alerts = [
       {
-        exp_labels: { instance: "oak-1", street: "oak", severity: "warning" },
+        exp_labels: { instance: "oak-1", street: "oak", part: "disk", severity: "critical" },
         exp_annotations: {
           summary: "oak-1 in oak reports DISK_SPACE_LOW STORE_WRITE",
           runbook: "edso fleet; edso codes CODE",
@@ -105,7 +123,7 @@ if (hasPrograms("the alerts for health reports", "promtool")) {
     ];
     return promtool({
       input_series: seriesOf(EVENTS["a full disk"].during),
-      alert_rule_test: [{ eval_time: "50m", alertname: "EdsoGatewayFault", exp_alerts }],
+      alert_rule_test: [{ eval_time: "50m", alertname: "EdsoGatewayError", exp_alerts }],
       promql_expr_test: panels.map(({ targets: [{ expr }] }, at) => ({
         expr: `count(${expr}) or vector(0)`,
         eval_time: "50m",

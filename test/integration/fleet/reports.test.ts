@@ -1,6 +1,8 @@
 /** Health reports travel through the guide's nginx into a real Prometheus, and `edso fleet` lists them. */
+
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import https from "node:https";
 import { createServer } from "node:net";
 import { join } from "node:path";
@@ -9,12 +11,18 @@ import { setDefaultCACertificates } from "node:tls";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { remoteWrite } from "../../../agent/adapters/fleet/remoteWrite.ts";
+import { reportsUrl } from "../../../agent/adapters/systemd/reportsUrl.ts";
 import { queryPrometheus } from "../../../agent/app/fleet/queryPrometheus.ts";
+import { allowReports } from "../../../agent/app/fleet/reportsChoice.ts";
 import { sendRequest } from "../../../agent/base/httpRequest.ts";
+import { startReports } from "../../../agent/composition/reports.ts";
+import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { freePorts } from "../../support/base/freePorts.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
-import { until } from "../../support/base/until.ts";
+import { eventually, until } from "../../support/base/until.ts";
 import { edso } from "../../support/commands/cliWorld.ts";
+import { statusAt } from "../../support/fakes/fakeAgentView.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
 import { FleetServer } from "../../support/network/fleetServer.ts";
 import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 
@@ -89,9 +97,9 @@ if (hasPrograms("health reports", "prometheus", "nginx", "openssl")) {
       assert.equal(server.resumed().slice(1, 7), [false, true, true, true, true, true]);
     }));
 
-  test("a report is dated by the server's clock, because the gateway's may be wrong", () =>
+  test("a report is dated by the server's clock, because the gateway's may be wrong, and an old one is silence", () =>
     withFleetServer(async ({ certificate, writeUrl, readUrl }) => {
-      const serverMs = Date.parse("2001-02-03T04:05:06Z");
+      const serverMs = Math.floor(Date.now() / 1_000 - 13 * 60) * 1_000;
       const keys = {
         cert: readFileSync(certificate),
         key: readFileSync(join(certificate, "../privkey.pem")),
@@ -108,11 +116,44 @@ if (hasPrograms("health reports", "prometheus", "nginx", "openssl")) {
 
       const [{ value }] = await queryPrometheus(
         new URL(readUrl),
-        "last_over_time(edso_report_timestamp_seconds[99y])",
+        "last_over_time(edso_report_timestamp_seconds[1h])",
       );
       assert.is(failure, null);
       assert.ok(value * 1_000 >= serverMs && value * 1_000 <= serverMs + tookMs + 1);
+      assert.match((await edso(["fleet", readUrl])).out, /^oak-1 +oak +silent for \d+ min +0.6.0 +- +-$/m);
     }));
+
+  test("an agent reports only while its household allows it", () =>
+    withFleetServer((server) =>
+      withTemporaryDirectory(async (dataDirectory) => {
+        const access = { files: new OwnerFiles(dataDirectory, randomBytes), audit: async () => {} };
+        const clock = new FakeClock(0);
+        const closers = [];
+        let asked = 0;
+        const status = async () => ({ ...statusAt(3), version: `0.6.${++asked}` });
+        const agent = {
+          view: { status },
+          ledger: { next: { genesis: { microgridId: "oak" } } },
+          integrations: new Set(),
+        };
+        startReports(
+          { url: new URL(server.writeUrl), dataDirectory },
+          { agent, clock, logger: console },
+          closers,
+        );
+
+        await allowReports(access, false);
+        await clock.advance(20 * 60_000);
+        assert.is(asked, 0);
+
+        await allowReports(access, true);
+        await clock.advance(60_000);
+        await eventually("the report is listed", async () =>
+          (await edso(["fleet", server.readUrl])).out.includes("0.6.1"),
+        );
+        await closers[0]();
+      }),
+    ));
 
   test("the gateways' login can only write, and a wrong one is named without its password", () =>
     withFleetServer(async ({ writeUrl, readUrl }) => {
@@ -140,6 +181,21 @@ if (hasPrograms("health reports", "prometheus", "nginx", "openssl")) {
       assert.match((await remoteWrite({ url: writeUrl, stopped })(WELL)).why, "SELF_SIGNED");
     }));
 }
+
+test("a package's address counts until its installer's keys are removed", () =>
+  withTemporaryDirectory(async (root) => {
+    const hosts = [];
+    for (const file of [
+      "usr/lib/edso/update-url",
+      "usr/lib/edso/reports-url",
+      "etc/edso/update-keys/removed.pub",
+    ]) {
+      mkdirSync(join(root, file, ".."), { recursive: true });
+      writeFileSync(join(root, file), "https://gateways:secret@fleet.test/api/v1/write\n");
+      hosts.push((await reportsUrl(root))?.host);
+    }
+    assert.equal(hosts, [undefined, "fleet.test", undefined]);
+  }));
 
 test("a server that is down or never answers ends a report, and the list names it", async () => {
   const silent = createServer((socket) => socket.resume()).listen(0, "127.0.0.1");

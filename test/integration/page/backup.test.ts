@@ -11,6 +11,7 @@ import { listAudit } from "../../../agent/app/access/audit.ts";
 import { newBackupCode, storedBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
 import { restoringPaths } from "../../../agent/app/backup/stagedRestore.ts";
 import { recoveryAdvice } from "../../../agent/app/doctor/recoveryAdvice.ts";
+import { allowsReports, REPORTS_CHOICE_PATH } from "../../../agent/app/fleet/reportsChoice.ts";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
 import { noteCopyContinued } from "../../../agent/config/stored/copyLineageFile.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
@@ -74,12 +75,13 @@ test("a backup and its code need the password once there is one", () =>
     }),
   ));
 
-test("a restore brings the certificate back, and only the restoring browser keeps the new card's", () =>
+test("a restore brings back the certificate and the choice about reports, and only its browser keeps the new card's certificate", () =>
   withTemporaryDirectory(async (root) => {
     let printed = "";
     let backup = { file: Buffer.of(), code: "" };
     await withGatewayPage(await gatewayIn(join(root, "old")), {}, async ({ url }) => {
       printed = (await overTls(url, "/")).fingerprint256;
+      await writeFile(join(root, "old", REPORTS_CHOICE_PATH), "off\n");
       backup = await (await installerAt(url)).backUp();
     });
 
@@ -97,6 +99,7 @@ test("a restore brings the certificate back, and only the restoring browser keep
 
       assert.is((await overTls(url, "/")).fingerprint256, session.fingerprint256);
       assert.is((await overTls(url, "/", { localAddress: "127.0.0.2" })).fingerprint256, printed);
+      assert.is(allowsReports(directory), false);
       assert.is((await stat(join(directory, "owner/gateway.pem"))).mode & 0o077, 0);
       assert.is((await listAudit(directory)).filter(({ action }) => action === "signed-in").length, 2);
     });

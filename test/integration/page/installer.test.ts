@@ -232,7 +232,7 @@ test("the owner sees and ends the health reports, and removing the installer end
       assert.is((await shown()).isAllowed, false);
 
       // Release 0.5.0 recorded a removal only in the audit log.
-      await new OwnerFiles(directory, randomBytes).choose({ allowsReports: undefined });
+      await rm(join(directory, "owner/reports"));
       assert.equal([(await shown()).isAllowed, await choose(true)], [false, true]);
     }),
   ));

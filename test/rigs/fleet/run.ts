@@ -174,6 +174,8 @@ async function causeFailures({ lab, server, signal, named }): Promise<void> {
   const [full] = named("oak-2");
   const [updated] = named("oak-3");
 
+  // Some simulated gateways have a lasting fault, and the real streets have no backup code.
+  const standing = new Set((await ask("alerts")).alerts.map(({ labels }) => JSON.stringify(labels)));
   const beganMs = Date.now();
   await Promise.all([...named("oak-1"), ...named("elm")].map(({ process }) => process.stop("SIGKILL")));
   spawnSync("dd", ["if=/dev/zero", `of=${full.data}/filler`, "bs=1M"]);
@@ -190,7 +192,8 @@ async function causeFailures({ lab, server, signal, named }): Promise<void> {
     for (const { labels, annotations } of (await ask("alerts")).alerts.filter(
       ({ state }) => state === "firing",
     )) {
-      const key = `${labels.alertname} ${labels.instance ?? labels.street}`;
+      if (standing.has(JSON.stringify(labels))) continue;
+      const key = `${labels.alertname} ${labels.instance ?? labels.code ?? labels.street}`;
       if (!fired.has(key))
         fired.set(
           key,
@@ -202,8 +205,8 @@ async function causeFailures({ lab, server, signal, named }): Promise<void> {
   const expected = [
     "EdsoGatewaySilent oak-1",
     "EdsoStreetSilent street",
-    "EdsoGatewayFault oak-2",
-    "EdsoGatewayFault oak-3",
+    "EdsoGatewayError oak-2",
+    "EdsoWarning UPDATE_UNHEALTHY",
   ];
   for (const key of new Set([...expected, ...fired.keys()]))
     check(expected.includes(key) && fired.has(key), `${key} ${fired.get(key) ?? "did not fire"}`);

@@ -4,7 +4,7 @@ import { appendFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { LISTED_FOR_MS, REPORT_EVERY_MS, reportSamples } from "../../../agent/core/healthReport.ts";
 
-/** Every tenth gateway has a lasting fault that raises no alert. */
+/** Every tenth gateway has a lasting fault. */
 export function simulatedReports(count: number) {
   return Array.from({ length: count }, (_, index) => ({
     gateway: `simulated-${index}`,

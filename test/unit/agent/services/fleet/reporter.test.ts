@@ -30,7 +30,7 @@ function started() {
   const reporter = new Reporter({
     sender: { gateway: "oak-1", street: "oak-road" },
     status: async () => STATUS,
-    isAllowed: async () => world.isAllowed,
+    isAllowed: () => world.isAllowed,
     send: async (report) => {
       world.sent.push(report);
       return world.failure;
