@@ -1,6 +1,5 @@
 /** Health reports travel through the guide's nginx into a real Prometheus, and `edso fleet` lists them. */
 
-import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import https from "node:https";
@@ -13,17 +12,11 @@ import * as assert from "uvu/assert";
 import { remoteWrite } from "../../../agent/adapters/fleet/remoteWrite.ts";
 import { reportsUrl } from "../../../agent/adapters/systemd/reportsUrl.ts";
 import { queryPrometheus } from "../../../agent/app/fleet/queryPrometheus.ts";
-import { allowReports } from "../../../agent/app/fleet/reportsChoice.ts";
 import { sendRequest } from "../../../agent/base/httpRequest.ts";
-import { startReports } from "../../../agent/composition/reports.ts";
-import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
-import { freePorts } from "../../support/base/freePorts.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
-import { eventually, until } from "../../support/base/until.ts";
+import { until } from "../../support/base/until.ts";
 import { edso } from "../../support/commands/cliWorld.ts";
-import { statusAt } from "../../support/fakes/fakeAgentView.ts";
-import { FakeClock } from "../../support/fakes/fakeClock.ts";
-import { FleetServer } from "../../support/network/fleetServer.ts";
+import { withFleetServer } from "../../support/network/fleetServer.ts";
 import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 
 const stopped = new AbortController().signal;
@@ -37,20 +30,6 @@ const WELL = {
 };
 const FULL = { code: "DISK_SPACE_LOW", severity: "error", part: "disk" };
 const UNHEALTHY = { code: "UPDATE_UNHEALTHY", severity: "warning", part: "software" };
-
-function withFleetServer(use) {
-  return withTemporaryDirectory(async (directory) => {
-    const [port, ownPort] = await freePorts(2);
-    const server = new FleetServer({ directory, host: "127.0.0.1", port, ownPort });
-    setDefaultCACertificates([readFileSync(server.certificate, "utf8")]);
-    try {
-      await server.start();
-      await use(server);
-    } finally {
-      await server.stop();
-    }
-  });
-}
 
 /** A server's time comes in whole seconds, so two reports of one gateway must be more than a second apart. */
 async function nextSeconds() {
@@ -122,38 +101,6 @@ if (hasPrograms("health reports", "prometheus", "nginx", "openssl")) {
       assert.ok(value * 1_000 >= serverMs && value * 1_000 <= serverMs + tookMs + 1);
       assert.match((await edso(["fleet", readUrl])).out, /^oak-1 +oak +silent for \d+ min +0.6.0 +- +-$/m);
     }));
-
-  test("an agent reports only while its household allows it", () =>
-    withFleetServer((server) =>
-      withTemporaryDirectory(async (dataDirectory) => {
-        const access = { files: new OwnerFiles(dataDirectory, randomBytes), audit: async () => {} };
-        const clock = new FakeClock(0);
-        const closers = [];
-        let asked = 0;
-        const status = async () => ({ ...statusAt(3), version: `0.6.${++asked}` });
-        const agent = {
-          view: { status },
-          ledger: { next: { genesis: { microgridId: "oak" } } },
-          integrations: new Set(),
-        };
-        startReports(
-          { url: new URL(server.writeUrl), dataDirectory },
-          { agent, clock, logger: console },
-          closers,
-        );
-
-        await allowReports(access, false);
-        await clock.advance(20 * 60_000);
-        assert.is(asked, 0);
-
-        await allowReports(access, true);
-        await clock.advance(60_000);
-        await eventually("the report is listed", async () =>
-          (await edso(["fleet", server.readUrl])).out.includes("0.6.1"),
-        );
-        await closers[0]();
-      }),
-    ));
 
   test("the gateways' login can only write, and a wrong one is named without its password", () =>
     withFleetServer(async ({ writeUrl, readUrl }) => {

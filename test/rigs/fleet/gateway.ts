@@ -3,7 +3,6 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { REPORTS_URL_FILE } from "../../../agent/adapters/systemd/reportsUrl.ts";
 import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
-import { PROGRAM } from "../chaos/program.ts";
 
 /** The data directory is in memory, so that the rig can fill it. Its size leaves the agent the space that it needs. */
 const ENTER = `root=$1 name=$2 data=$3; shift 3
@@ -23,7 +22,7 @@ export class Gateway {
   readonly #data: string;
 
   /** Starts it. `url` is null for a package without an address. */
-  constructor({ name, data, url, inside, directory, certificate }) {
+  constructor({ program, name, data, url, inside, directory, certificate }) {
     this.name = name;
     this.root = join(directory, name);
     this.#data = data;
@@ -38,7 +37,7 @@ export class Gateway {
       .split(" ")
       .map((pair) => pair.split("="));
     this.process = new EdsoProcess(["start", "--no-page", "--data", data], {
-      command: [...inside, ...own, process.execPath, PROGRAM],
+      command: [...inside, ...own, process.execPath, program],
       settings: {
         ...Object.fromEntries(ofUnit),
         EDSO_CLOCK_TRUST: "assume",

@@ -3,6 +3,9 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { setDefaultCACertificates } from "node:tls";
+import { freePorts } from "../base/freePorts.ts";
+import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { until } from "../base/until.ts";
 import { said } from "../devices/ttyPair.ts";
 
@@ -93,4 +96,19 @@ export class FleetServer {
     this.#children.push(child);
     return child;
   }
+}
+
+/** Runs the server on loopback, and makes this process trust its certificate. */
+export function withFleetServer(use) {
+  return withTemporaryDirectory(async (directory) => {
+    const [port, ownPort] = await freePorts(2);
+    const server = new FleetServer({ directory, host: "127.0.0.1", port, ownPort });
+    setDefaultCACertificates([readFileSync(server.certificate, "utf8")]);
+    try {
+      await server.start();
+      await use(server);
+    } finally {
+      await server.stop();
+    }
+  });
 }
