@@ -9,12 +9,10 @@ import type { Readable, Writable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Logger } from "../../ports/logger.ts";
 import type { SupportTunnel, TunnelNodes, TunnelOutcome } from "../../ports/supportTunnel.ts";
-import { bootstrapNodesOf } from "./meeting/bootstrapNodes.ts";
+import { bootstrapNodesOf, PACKAGED_NODE } from "./meeting/bootstrapNodes.ts";
 import { DhtNode } from "./meeting/dhtNode.ts";
 import type { MeetingFailed } from "./meeting/meetingFailed.ts";
 
-/** With this runtime, {@link bootstrapNodesOf} returns the public nodes. */
-const PACKAGED_NODE = "/usr/lib/edso/bin/node";
 /** A gateway notices this soon that its network is back, or that the home has a new address. */
 const CHECK_MS = 10_000;
 const POLL_MS = 500;

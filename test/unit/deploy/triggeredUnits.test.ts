@@ -4,8 +4,8 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 
 const FOLDER = new URL("../../../systemd/", import.meta.url);
-/** The agent starts once and keeps running, and the timer of support runs only while support is open. */
-const SELDOM_STARTED = ["edso.service", "edso-support.service"];
+/** The agent starts once and keeps running. */
+const SELDOM_STARTED = ["edso.service"];
 
 const textOf = (name: string) => readFileSync(new URL(name, FOLDER), "utf8");
 

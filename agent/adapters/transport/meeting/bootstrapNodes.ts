@@ -12,7 +12,7 @@ const PUBLIC_NODES = [
 ];
 
 /** The Node.js that the Debian package includes. */
-const PACKAGED_NODE = "/usr/lib/edso/bin/node";
+export const PACKAGED_NODE = "/usr/lib/edso/bin/node";
 
 /**
  * Returns the configured nodes, or else the default. Only the Debian package has a default. A test, rig or demo that

@@ -89,7 +89,7 @@ export const deAccess: typeof enAccess = {
     loginsStay: "Die Benutzerkonten kann nur der Administrator dieses Computers entfernen.",
     nobody: "Das Gateway hat kein Benutzerkonto und keinen Update-Schlüssel.",
     unavailable: "Diese Installation kann die Benutzerkonten des Computers nicht auflisten. Sein Administrator kann alle Ihre Daten lesen.",
-    failed: "Die Benutzerkonten und Update-Schlüssel lassen sich nicht auflisten. Laden Sie die Seite neu. Wenn das nicht hilft, starten Sie das Gateway neu.",
+    failed: "Die Benutzerkonten und Update-Schlüssel lassen sich nicht auflisten. Vielleicht installiert das Gateway gerade Updates. Laden Sie die Seite in einigen Minuten neu, und starten Sie es neu, wenn das eine Stunde anhält.",
     remove: "Zugang des Installateurs entfernen",
     removed: "Der Zugang wurde entfernt. Ihren neuen Einrichtungscode erhalten Sie mit einem neuen Übergabeblatt unter „Einstellungen“ und „Zugang“.",
     warning: {

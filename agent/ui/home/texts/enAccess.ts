@@ -88,7 +88,7 @@ export const enAccess = {
     loginsStay: "Only this computer’s administrator can remove the logins.",
     nobody: "The gateway has no login and no update key.",
     unavailable: "This installation cannot list the computer’s logins. Its administrator can read all your data.",
-    failed: "The logins and update keys cannot be listed. Reload the page, and restart the gateway if that does not help.",
+    failed: "The logins and update keys cannot be listed. The gateway may be installing updates, so reload the page in a few minutes. Restart it if this lasts for an hour.",
     remove: "Remove the installer’s access",
     removed: "The access has been removed. For your new setup code, create a new handover sheet under Settings and Access.",
     warning: {
