@@ -1,6 +1,6 @@
 /** `npm run rig -- fleet` takes 35 minutes in real time. docs/contributing/rigs.md says what it checks. */
-import { spawn, spawnSync } from "node:child_process";
-import { copyFileSync, readdirSync, writeFileSync } from "node:fs";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { copyFileSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -22,6 +22,7 @@ const OAK_HOMES = 7;
 /** The nine real gateways whose reports arrive make up 600. */
 const SIMULATED = 591;
 const INTERVAL_SECONDS = 60;
+const SAMPLES = 60;
 const SILENT_PORT = 444;
 const LIMIT_MS = 20 * MINUTE_MS;
 /** The gateways of the second street share one router. Each function gives the address in its package. */
@@ -138,24 +139,30 @@ async function measureCosts({ lab, signal, named }): Promise<void> {
   while ((await counted()) === 0) await sleep(1_000, null, { signal });
   await sleep(REPORT_EVERY_MS / 3, null, { signal });
   const before = await counted();
-  await sleep(2 * REPORT_EVERY_MS, null, { signal });
-  const perDay = (((await counted()) - before) / 2) * (DAY_MS / REPORT_EVERY_MS);
-  check(perDay > 0 && perDay <= 1e6, `reports cost ${(perDay / 1e6).toFixed(2)} MB of traffic a day`);
 
+  // The heaps grow and shrink between collections, so the memory is a mean over the whole time.
   const reporting = [...named("elm-1"), ...named("elm-2")];
   const mean = (some, field) => some.reduce((sum, one) => sum + one.mib(field), 0) / some.length;
-  const added = (field) => mean(reporting, field) - mean(named("elm-none"), field);
-  const memory = `${added("RssAnon").toFixed(1)} MiB of own memory, and ${added("RssFile").toFixed(1)} MiB of Node's file`;
-  check(added("RssAnon") <= 2, `reports add ${memory}`);
+  const added = { RssAnon: 0, RssFile: 0 };
+  for (let sample = 0; sample < SAMPLES; sample += 1) {
+    await sleep((2 * REPORT_EVERY_MS) / SAMPLES, null, { signal });
+    for (const field in added)
+      added[field] += (mean(reporting, field) - mean(named("elm-none"), field)) / SAMPLES;
+  }
+
+  const perDay = (((await counted()) - before) / 2) * (DAY_MS / REPORT_EVERY_MS);
+  check(perDay > 0 && perDay <= 1e6, `reports cost ${(perDay / 1e6).toFixed(2)} MB of traffic a day`);
+  const memory = `${added.RssAnon.toFixed(1)} MiB of own memory, and ${added.RssFile.toFixed(1)} MiB of Node's file`;
+  check(added.RssAnon <= 2, `reports add ${memory}`);
 
   const [control] = named("elm-none");
-  const filesOf = ({ data }) => readdirSync(data).sort().join();
+  const kibOf = ({ data }) => Number.parseInt(execFileSync("du", ["-sk", data], { encoding: "utf8" }), 10);
   const blocksOf = (one) => one.events("block.committed").map(({ time }) => Date.parse(time));
   for (const one of named("elm").filter(({ name }) => !name.includes("none"))) {
     const lateMs = Math.max(...blocksOf(one).map((atMs, at) => atMs - (blocksOf(control)[at] ?? atMs)));
     const warnings = one.events("reports.failed").map(({ why }) => why);
-    const isSame = filesOf(one) === filesOf(control) && blocksOf(one).length >= 8 && lateMs < 5_000;
-    const text = `${blocksOf(one).length} blocks, at most ${lateMs} ms after a gateway without an address`;
+    const isSame = kibOf(one) < 1.1 * kibOf(control) && blocksOf(one).length >= 8 && lateMs < 5_000;
+    const text = `${kibOf(one)} KiB against ${kibOf(control)} without an address, and ${blocksOf(one).length} blocks at most ${lateMs} ms later`;
     check(
       isSame && warnings.length === Number(!reporting.includes(one)),
       `${one.name} has ${text}, and logs [${warnings}]`,
