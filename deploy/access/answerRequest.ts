@@ -9,9 +9,12 @@ import { isPreparedCard } from "../bootPartition/preparedCard.ts";
 import { writeWhole } from "../bootPartition/smallFiles.ts";
 import { retireCloudInit } from "./bootPartition.ts";
 import { listLogins, removeLogins } from "./logins.ts";
-import { applyLoginTimes, loginTimes, storeLoginTimes } from "./loginTimes.ts";
+import { applyLoginTimes, endOpening, loginTimes, storeLoginTimes } from "./loginTimes.ts";
 import { controlUnit, setEnabled } from "./system.ts";
 import { removeTunnelKey, tunnelView } from "./tunnel.ts";
+import { keepUpdatesOut } from "./updateLock.ts";
+
+type Change = Exclude<RemoteAccessRequest, "list">;
 
 export const REQUESTS: readonly RemoteAccessRequest[] = [
   "list",
@@ -34,9 +37,19 @@ export async function answerRequest(
   request: RemoteAccessRequest,
   nowMs: number,
 ): Promise<RemoteAccessView> {
-  const canRemoveLogins = isPreparedCard(root);
+  if (request !== "list") await (keepUpdatesOut(root) ? change : changeDuringUpdate)(root, request, nowMs);
 
-  if (request !== "list" && canRemoveLogins) {
+  return {
+    logins: await listLogins(root, nowMs),
+    loginTimes: loginTimes(root, nowMs),
+    tunnel: tunnelView(root),
+    canRemoveLogins: isPreparedCard(root),
+    updateKeys: updateKeyFiles(root).map((path) => basename(path, ".pub")),
+  };
+}
+
+async function change(root: string, request: Change, nowMs: number): Promise<void> {
+  if (isPreparedCard(root)) {
     // cloud-init could otherwise create the account's password and keys again.
     await retireCloudInit(root);
 
@@ -44,14 +57,14 @@ export async function answerRequest(
     else await storeLoginTimes(root, request, nowMs).then(() => applyLoginTimes(root, nowMs));
   }
   if (request === "remove-all") await removeUpdateKeys(root);
+}
 
-  return {
-    logins: await listLogins(root, nowMs),
-    loginTimes: loginTimes(root, nowMs),
-    tunnel: tunnelView(root),
-    canRemoveLogins,
-    updateKeys: updateKeyFiles(root).map((path) => basename(path, ".pub")),
-  };
+/** Every request but `open` ends support at once. Whatever else it asks for is refused. */
+async function changeDuringUpdate(root: string, request: Change, nowMs: number): Promise<void> {
+  if (request !== "open" && loginTimes(root, nowMs).untilMs !== undefined) await endOpening(root, nowMs);
+  if (request !== "open" && request === loginTimes(root, nowMs).kind) return;
+
+  throw new Error("the logins cannot be changed while a system update installs packages");
 }
 
 async function removeAccess(root: string, nowMs: number): Promise<void> {

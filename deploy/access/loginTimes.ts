@@ -14,6 +14,7 @@ import { textIfAny, writeWhole } from "../bootPartition/smallFiles.ts";
 import { blockLogins, unblockLogins } from "./logins.ts";
 import { bootId, controlUnit, exists, removePath, setEnabled } from "./system.ts";
 import { closeTunnel, openTunnel } from "./tunnel.ts";
+import { UPDATE_HOME } from "./updateLock.ts";
 
 export const SUPPORT_TIMER = "edso-support.timer";
 
@@ -24,14 +25,22 @@ export const SUPPORT_TIMER = "edso-support.timer";
 const CHOICE = "etc/edso/support-opened";
 /** Holds the same while support is open on a gateway whose logins always work. */
 const OPENING_ONLY = "etc/edso/tunnel-opened";
+/**
+ * These hold an opening that has ended although /etc may still have it. The one in memory is for a full or read-only
+ * disk. The other is for a system update, whose undoing restores /etc.
+ */
+const ENDED = { inMemory: "run/edso-update/support-ended", onDisk: `${UPDATE_HOME}/support-ended` } as const;
 const PUBLIC_MODE = 0o644;
 /** A smaller change of the clock is not worth a write to the SD card. */
 const CLOCK_STEP_MS = 60_000;
 
 /** Returns when the logins work, and until when support is open. `root` is the folder that stands for `/`. */
 export function loginTimes(root: string, nowMs: number): LoginTimes {
+  const stored = textIfAny(openingPath(root)) ?? "";
+  const hasEnded = Object.values(ENDED).some((path) => textIfAny(join(root, path)) === stored);
+  const { openedMs } = openingIn(hasEnded ? "" : stored, nowMs);
+
   // A clock that was ahead when support was opened must not prolong it without limit.
-  const { openedMs } = openingIn(textIfAny(openingPath(root)) ?? "", nowMs);
   const isOpen = openedMs > 0 && Math.abs(nowMs - openedMs) < DAY_MS;
   const untilMs = openedMs + DAY_MS;
 
@@ -44,10 +53,18 @@ export function loginTimes(root: string, nowMs: number): LoginTimes {
  * choice takes effect with {@link applyLoginTimes}, at the latest after the next boot.
  */
 export async function storeLoginTimes(root: string, kind: LoginTimes["kind"], nowMs: number): Promise<void> {
+  if (kind !== "open") await noteEnded(root, ENDED.inMemory);
   setEnabled(root, "enable", SUPPORT_TIMER);
 
   if (kind === "open") await writeWhole(openingPath(root), openingText(nowMs, nowMs), PUBLIC_MODE);
   else await closeSupport(root, kind);
+}
+
+/** Closes support in a way that outlasts the undoing of a system update. The timer then applies it again. */
+export async function endOpening(root: string, nowMs: number): Promise<void> {
+  await noteEnded(root, ENDED.inMemory);
+  await noteEnded(root, ENDED.onDisk);
+  await applyLoginTimes(root, nowMs);
 }
 
 /** Makes the logins and the tunnel follow the stored choice. It can be repeated. */
@@ -68,6 +85,12 @@ export async function applyLoginTimes(root: string, nowMs: number): Promise<void
 
   await openTunnel(root);
   await followClock(root, nowMs);
+}
+
+/** Ends the tunnel, and keeps the timer from opening it again. */
+async function noteEnded(root: string, path: string): Promise<void> {
+  closeTunnel(root);
+  await writeWhole(join(root, path), textIfAny(openingPath(root)) ?? "", PUBLIC_MODE);
 }
 
 async function closeSupport(root: string, kind: LoginTimes["kind"]): Promise<void> {

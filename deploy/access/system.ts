@@ -2,7 +2,7 @@
 
 import { execFileSync } from "node:child_process";
 import { lstatSync, readFileSync, rmSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import { syncDirectory } from "../../agent/files/durableFile.ts";
 
 /** Decides whether a unit starts at boot. */
@@ -10,9 +10,10 @@ export function setEnabled(root: string, verb: "enable" | "disable", unit: strin
   execFileSync("systemctl", [...(root === "/" ? [] : [`--root=${root}`]), verb, unit], { stdio: "pipe" });
 }
 
-/** Starts, stops or reloads a unit, without waiting for it. Only the system at `/` runs units. */
+/** Starts, stops or reloads a unit, without waiting for it. It does nothing where systemd is not running. */
 export function controlUnit(root: string, verb: string, unit: string): void {
-  if (root === "/") execFileSync("systemctl", ["--no-block", verb, unit], { stdio: "pipe" });
+  if (exists(join(root, "run/systemd/system")))
+    execFileSync("systemctl", ["--no-block", verb, unit], { stdio: "pipe" });
 }
 
 /** `existsSync` would check with root's rights, which do not reach into a home directory without capabilities. */

@@ -52,7 +52,15 @@ function commandOf(unit: string, root: string): string[] {
   const capabilities = /^CapabilityBoundingSet=(.*)$/m.exec(text)![1]!.match(/(?<=CAP_)\w+/g) ?? [];
   const bounds = ["-all", ...capabilities.map((name) => `+${name.toLowerCase()}`)].join();
   const command = /^ExecStart=.*\/access\.js (\w+)$/m.exec(text)![1]!;
-  return [`--bounding-set=${bounds}`, process.execPath, join(root, "access.mjs"), command, root];
+  return [
+    `--bounding-set=${bounds}`,
+    "env",
+    `PATH=${root}/bin:${process.env.PATH}`,
+    process.execPath,
+    join(root, "access.mjs"),
+    command,
+    root,
+  ];
 }
 
 function newSshKey(root: string, comment: string): Key {
@@ -101,6 +109,14 @@ installer:x:1000:1000::/home/installer:/bin/bash\n`,
     const prepare = `chmod 755 . && chown -R 1000:1000 home/installer && chmod 700 home/installer root &&
       chown 0:42 etc/shadow && chmod 640 etc/shadow && systemctl --root=. enable edso-update.timer`;
     execFileSync("sh", ["-c", prepare], { cwd: root, stdio: "pipe" });
+
+    // This systemctl records what a running systemd would be asked.
+    write("run/systemd/system/calls", "");
+    write(
+      "bin/systemctl",
+      `#!/bin/sh\n[ "$1" = --no-block ] || exec /usr/bin/systemctl "$@"\necho "$2 $3" >>${root}/run/systemd/system/calls\n`,
+    );
+    fs.chmodSync(join(root, "bin/systemctl"), 0o755);
 
     const path = join(root, "access.sock");
     const service = ["setpriv", ...commandOf("edso-access-request@.service", root)];
@@ -223,6 +239,54 @@ test("logins that always work need support for the tunnel, which a day, the hous
       { fromMs: 3_000, untilMs: null, isOpen: false },
       { fromMs: 1_000, untilMs: 2_000, isOpen: false },
     ]);
+  }));
+
+test("the tunnel starts when support opens, and stays stopped after it has closed on a disk that takes no writes", () =>
+  withCard(async ({ root, ask, read, write }) => {
+    const lastCall = () =>
+      read("run/systemd/system/calls")
+        .match(/^\w+(?= edso-tunnel)/gm)
+        ?.at(-1);
+    write("usr/lib/edso/support-key.pub", `${"5a".repeat(32)}\n`);
+    await ask("closed");
+    await ask("open");
+    assert.is(lastCall(), "start");
+
+    // The service has no capability with which to ignore the folder's mode.
+    fs.chmodSync(join(root, "etc/edso"), 0o555);
+    assert.equal([(await ask("closed")).kind, lastCall()], ["failed", "stop"]);
+    assert.throws(() => execFileSync("setpriv", commandOf("edso-support.service", root), { stdio: "pipe" }));
+    assert.equal([(await ask("list")).access.loginTimes, lastCall()], [{ kind: "closed" }, "stop"]);
+  }));
+
+test("during a system update, the household can only list the logins and close support, which its undoing leaves closed", () =>
+  withCard(async (system) => {
+    const { root, ask, read, write } = system;
+    write("var/lib/edso-update/result.json", "");
+    await ask("closed");
+    await ask("open");
+    const opening = read("etc/edso/support-opened");
+
+    const update = spawn("flock", [
+      "--no-fork",
+      join(root, "var/lib/edso-update"),
+      "sh",
+      "-c",
+      "echo held; cat",
+    ]);
+    await once(update.stdout, "data");
+    const kinds = [];
+    for (const request of ["list", "open", "closed", "always", "remove-all"])
+      kinds.push((await ask(request)).kind);
+    update.stdin.end();
+    await once(update, "exit");
+    assert.equal([kinds, blocksIn(system)], [["done", "failed", "done", "failed", "failed"], CLOSED]);
+
+    write("etc/edso/support-opened", opening);
+    execFileSync("setpriv", commandOf("edso-support.service", root));
+    assert.equal(blocksIn(system), CLOSED);
+    await ask("open");
+    assert.equal(blocksIn(system), OPEN);
   }));
 
 test("support that the card has opened lasts a day, although the clock is set meanwhile", () =>

@@ -190,7 +190,7 @@ function declareSettings(gateway: SystemWorld): void {
     });
 
   test("the web UI can change nothing that would be undone, and can again as soon as dpkg has ended", async () => {
-    // Both services run as their units start them. Only their Node.js program is replaced, by one that changes /etc.
+    // The Wi-Fi service runs as its unit starts it. Only its Node.js program is replaced, by one that changes /etc.
     const source = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
     const startOf = (unit: string) => /^ExecStart=(.*)$/m.exec(source(`systemd/${unit}`))?.[1];
     const node = "/usr/lib/edso/bin/node";
@@ -198,9 +198,7 @@ function declareSettings(gateway: SystemWorld): void {
       "/root/requests",
       `mkdir -p /run/edso-wifi
       sed 's|${node}|sh /root/change|' /root/pi-wifi >/root/wifi
-      { ${startOf("edso-access-request@.service")?.replace(node, "sh /root/change")} || echo refused
-        echo join | ${startOf("edso-wifi-request@.service")?.replace(/^\S+/, "sh /root/wifi")}
-      } | paste -sd ' ' >>/root/answers`,
+      echo join | ${startOf("edso-wifi-request@.service")?.replace(/^\S+/, "sh /root/wifi")} >>/root/answers`,
     );
     await gateway.world.put("/root/change", `echo mine >${NETWORK_FILES}/$(basename $1 .js); echo changed`);
     await gateway.world.put("/root/pi-wifi", source("deploy/deb/files/libexec/pi-wifi"));
@@ -214,8 +212,8 @@ function declareSettings(gateway: SystemWorld): void {
     await gateway.night();
 
     await assertRestored(gateway);
-    assert.is(await gateway.sh("uniq /root/answers"), "refused busy\nchanged changed\nrefused busy\n");
-    assert.is(await gateway.sh(`cd ${NETWORK_FILES}; cat access wifi`), "mine\nmine\n");
+    assert.is(await gateway.sh("uniq /root/answers"), "busy\nchanged\nbusy\n");
+    assert.is(await gateway.sh(`cd ${NETWORK_FILES}; cat wifi`), "mine\n");
   });
 
   test("power cuts while /etc is saved and restored lose nothing, not even a change between two of them", async () => {

@@ -89,7 +89,7 @@ export const deAccess: typeof enAccess = {
     loginsStay: "Die Benutzerkonten kann nur der Administrator dieses Computers entfernen.",
     nobody: "Das Gateway hat kein Benutzerkonto und keinen Update-Schlüssel.",
     unavailable: "Diese Installation kann die Benutzerkonten des Computers nicht auflisten. Sein Administrator kann alle Ihre Daten lesen.",
-    failed: "Die Benutzerkonten und Update-Schlüssel lassen sich nicht auflisten. Vielleicht installiert das Gateway gerade Updates. Laden Sie die Seite in einigen Minuten neu, und starten Sie es neu, wenn das eine Stunde anhält.",
+    failed: "Die Benutzerkonten und Update-Schlüssel lassen sich nicht auflisten. Laden Sie die Seite neu. Wenn das nicht hilft, starten Sie das Gateway neu.",
     remove: "Zugang des Installateurs entfernen",
     removed: "Der Zugang wurde entfernt. Ihren neuen Einrichtungscode erhalten Sie mit einem neuen Übergabeblatt unter „Einstellungen“ und „Zugang“.",
     warning: {
@@ -103,7 +103,7 @@ export const deAccess: typeof enAccess = {
       confirm: "Zugang entfernen",
       cancel: "Abbrechen",
     },
-    refusals: { OWNER_INSTALLER_NOT_REMOVED: "Ein Teil des Zugangs ließ sich nicht entfernen. Starten Sie das Gateway neu und versuchen Sie es erneut." },
+    refusals: { OWNER_INSTALLER_NOT_REMOVED: "Ein Teil des Zugangs ließ sich nicht entfernen. Vielleicht installiert das Gateway gerade Updates. Versuchen Sie es in einigen Minuten erneut, und starten Sie es neu, wenn das eine Stunde anhält." },
   },
   log: {
     title: "Protokoll",

@@ -88,7 +88,7 @@ export const enAccess = {
     loginsStay: "Only this computer’s administrator can remove the logins.",
     nobody: "The gateway has no login and no update key.",
     unavailable: "This installation cannot list the computer’s logins. Its administrator can read all your data.",
-    failed: "The logins and update keys cannot be listed. The gateway may be installing updates, so reload the page in a few minutes. Restart it if this lasts for an hour.",
+    failed: "The logins and update keys cannot be listed. Reload the page, and restart the gateway if that does not help.",
     remove: "Remove the installer’s access",
     removed: "The access has been removed. For your new setup code, create a new handover sheet under Settings and Access.",
     warning: {
@@ -102,7 +102,7 @@ export const enAccess = {
       confirm: "Remove the access",
       cancel: "Cancel",
     },
-    refusals: { OWNER_INSTALLER_NOT_REMOVED: "Some of the access could not be removed. Restart the gateway, and try again." },
+    refusals: { OWNER_INSTALLER_NOT_REMOVED: "Some of the access could not be removed. The gateway may be installing updates, so try again in a few minutes, and restart it if this lasts for an hour." },
   },
   log: {
     title: "Audit log",
