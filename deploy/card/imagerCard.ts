@@ -47,6 +47,7 @@ export type ImagerCard = {
   /** The text that user-data needs for cloud-init to set that name, or null if it can stay as it is. */
   readonly correctedUserData: string | null;
   readonly hasSsh: boolean;
+  readonly hasSshKey: boolean;
   /** The names of the Wi-Fi networks that the gateway will join. */
   readonly wifiNames: readonly string[];
   /** True if Imager's settings turn on the console on the serial port at the first start. */
@@ -84,6 +85,7 @@ export function readImagerCard(path: string): ImagerCard {
       ? withQuotes(text, userData.rangeOf(["hostname"]))
       : null,
     hasSsh: ENABLES_SSH.test(text) || SSH_SWITCHES.some((name) => existsSync(join(path, name))),
+    hasSshKey: text.includes("ssh_authorized_keys"),
     wifiNames: (networksIn(cardText(path, NETWORK_CONFIG) ?? "") ?? []).map(({ name }) => name),
     hasSerialConsole: [serial, [...serial, "console"]].some((key) => userData.textAt(key) === "true"),
   };

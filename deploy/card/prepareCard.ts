@@ -35,6 +35,8 @@ Check the power supply, and then write and prepare another card.\r
 
 const NO_SSH = `Warning: SSH is off on this card, so nobody can log in to the gateway over the network to repair it.
 To turn it on, create an empty file called ssh on the card.`;
+const NO_SSH_KEY = `Warning: the card has no SSH key, and a login from the internet accepts no password.
+To add one, save your public key as ssh-key.pub on the card.`;
 
 /** A card that is ready for its first start. */
 export type PreparedCard = ImagerCard &
@@ -74,7 +76,11 @@ export async function prepareCard(
     throw notWritten(path, (error as Error).message, next, error);
   }
 
-  const warnings = [...settings.warnings, ...(card.hasSsh ? [] : [NO_SSH])];
+  const warnings = [
+    ...settings.warnings,
+    ...(card.hasSsh ? [] : [NO_SSH]),
+    ...(card.hasSshKey ? [] : [NO_SSH_KEY]),
+  ];
   return { ...card, ...secrets, boards: settings.boards, warnings };
 }
 

@@ -12,6 +12,8 @@ import { AppError, type AppErrorCode, usageError } from "../failures/appError.ts
 import { listedGateways, listGateway, SUPPORT_IDS } from "./supportIds.ts";
 import { INSTALLER_KEY, supportIdOf, tunnelSecretOf } from "./supportKeys.ts";
 
+export type AddedGateway = { readonly name: string; readonly replaced: readonly string[] };
+
 /** A key in the PEM format has 119 bytes. */
 const MAX_KEY_BYTES = 1_024;
 /** @source RFC 1123, section 2.1 */
@@ -59,18 +61,29 @@ export async function connectToGateway(
 }
 
 /**
- * Makes a name stand for the one gateway whose household has sent this support ID, and returns the name.
+ * Makes a name stand for the one gateway whose household has sent this support ID, and returns the name with the
+ * support IDs that it no longer stands for.
  *
  * @throws AppError `CLI_USAGE`, FileError
  */
-export async function addGateway(folder: string, host: string, typedId: string): Promise<string> {
+export async function addGateway(folder: string, host: string, typedId: string): Promise<AddedGateway> {
   const name = nameOf(host);
   const id = typedId.replace(/\s/g, "").toLowerCase();
   if (tunnelSecretOf(await readSupportKey(join(folder, INSTALLER_KEY)), id) === null)
     throw usageError("the support ID is invalid", "copy all of its 64 characters from My data");
 
+  // An ID may leave a name that it shares. Otherwise, it was probably copied from another household's message.
+  const listed = await listedGateways(folder);
+  const idsOf = (wanted: string) => listed.filter((one) => one.name === wanted).map((one) => one.id);
+  const other = listed.find((one) => one.id === id && one.name !== name && idsOf(one.name).length === 1);
+  if (other !== undefined)
+    throw usageError(
+      `this is the support ID of ${other.name}`,
+      `to rename that gateway, edit ${join(folder, SUPPORT_IDS)}`,
+    );
+
   await listGateway(folder, { name, id }, "replaced");
-  return name;
+  return { name, replaced: idsOf(name).filter((one) => one !== id) };
 }
 
 function nameOf(host: string): string {

@@ -33,9 +33,11 @@ export function supportCommand(dependencies: BaseDependencies): Command {
     .argument("<name>", "the gateway's name, such as oak-1")
     .argument("<id>", "the support ID from My data")
     .option(...FOLDER)
-    .action(async (host: string, id: string, flags: Flags) =>
-      terminal.out(`Connect with: ssh USER@${await addGateway(folderOf(flags), host, id)}.edso\n`),
-    );
+    .action(async (host: string, id: string, flags: Flags) => {
+      const { name, replaced } = await addGateway(folderOf(flags), host, id);
+      for (const former of replaced) terminal.out(`This replaces the support ID ${former}.\n`);
+      terminal.out(`Connect with: ssh USER@${name}.edso\n`);
+    });
 
   command
     .command("connect")

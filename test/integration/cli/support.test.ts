@@ -23,6 +23,7 @@ test("a damaged key, support ID, name or node is refused, and a pasted support I
     assert.match(await support("config", "--dht", "nowhere"), "invalid --dht");
 
     assert.is(await support("add", "Oak-1.edso", ` ${id.toUpperCase().replace(/.{32}/, "$&\n")}`), "");
+    assert.match(await support("add", "oak-2", id), "this is the support ID of oak-1");
     assert.is(await readFile(join(folder, "support-ids.txt"), "utf8"), `oak-1 ${id}\n`);
   }));
 

@@ -88,13 +88,15 @@ test("quotes a host name that cloud-init would not read as text, once", async ()
     });
 });
 
-test("warns of a card without SSH, until the file that turns it on is there", () =>
+test("warns of a card without SSH, until the file that turns it on is there, and of one without a key", () =>
   withCard(async ({ prepare, edit, write }) => {
     assert.equal((await prepare()).warnings, []);
     edit("user-data", "  - [ systemctl", "  # - [ systemctl");
     assert.match((await prepare()).warnings.join(), "SSH is off");
     write("ssh", "");
     assert.equal((await prepare()).warnings, []);
+    edit("user-data", "ssh_authorized_keys", "groups");
+    assert.match((await prepare()).warnings.join(), "has no SSH key");
   }));
 
 test("tells the first start about a real-time clock for as long as the card has one", () =>
