@@ -2,6 +2,7 @@
 
 import type { AgentView } from "../api/agentView.ts";
 import { isHomeFault } from "../core/homeFaults.ts";
+import { reportedCause } from "../core/reportedCause.ts";
 import type { Closers } from "./base/closers.ts";
 import type { CoreServices } from "./coreServices.ts";
 import { AdminKeyWatch } from "./health/adminKeyWatch.ts";
@@ -66,9 +67,14 @@ export async function startStatus(
 }
 
 function startGatewayReports(services: Observed, blockWatch: BlockWatch, closers: Closers): GatewayReports {
+  // A gateway that rejoins needs no help, so any other blocker is reported first.
+  const blocker = () => {
+    const codes = services.votingRight.blockers().map(({ code }) => code);
+    return codes.find((code) => reportedCause(code) !== "rejoining") ?? codes[0] ?? null;
+  };
   const reports = new GatewayReports({
     ...services,
-    own: () => ({ release: services.version, blocker: services.votingRight.blockers()[0]?.code ?? null }),
+    own: () => ({ release: services.version, blocker: blocker() }),
     votedAt: (member) => blockWatch.of(member).votedAt ?? 0,
   });
   closers.push(() => reports.stop());

@@ -15,6 +15,7 @@ import { type Audience, audienceOf } from "./apiAudiences.ts";
 import { addressOf, bearerKey, isFromOwnPage } from "./clients.ts";
 import { answerDevice } from "./deviceKeyRoutes.ts";
 import { limitBody, refuse } from "./guards.ts";
+import { nowForGuests } from "./live/nowForGuests.ts";
 import type { Visitor } from "./owner/owner.ts";
 import { codeOf } from "./pageError.ts";
 import type { PageParts } from "./pageParts.ts";
@@ -110,7 +111,8 @@ async function ownTrades(context: Context, { modules: { household } }: PageParts
 
 /** Returns the present state. On a site, the devices belong to flats, which only the owner and a street's key see. */
 async function nowFor(visitor: Visitor, { modules: { household } }: PageParts): Promise<NowView> {
-  const now = await household.now();
+  const whole = await household.now();
+  const now = visitor.as === "anybody" ? nowForGuests(whole) : whole;
   const seesFlats = visitor.as === "owner" || visitor.scope === "street";
   if (now.home === null || seesFlats || !(await household.hasFlats().catch(() => true))) return now;
 

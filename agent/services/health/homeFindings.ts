@@ -225,11 +225,9 @@ function voteFinding(home: HomeEvidence, street: StreetTerms): Finding {
 
   const isLeftOut = (seen.absences ?? 0) > street.usualAbsences;
   if (street.isCurrent) return isLeftOut ? "present" : seen.votedAt === undefined ? "unknown" : "absent";
-  if (street.isBehind || isOffline) return "unknown";
 
-  // A standstill has no new certificates, so the last ones count unless the gateway itself reports that it can vote.
-  if (reported !== null) return "absent";
-  return isLeftOut ? "present" : "unknown";
+  // A standstill has no new certificates, and the last ones also lack a gateway that was only offline.
+  return street.isBehind || isOffline || reported === null ? "unknown" : "absent";
 }
 
 function voteOf(home: HomeEvidence, street: StreetTerms): HomeReport["vote"] {

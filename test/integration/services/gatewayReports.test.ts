@@ -99,16 +99,17 @@ test("a report reaches a home through others, outlasts its author's restart, and
   await street.stop();
 });
 
-test("an older neighbour that did not vote in the last blocks stays marked during a standstill", async () => {
-  const { street, home, fault, passUntil, setFreeBytes } = await reportingStreet(new Set(["dep2"]));
-  setFreeBytes(1_000_000);
+test("an older neighbour that returns during a standstill is not accused of its earlier absence", async () => {
+  const { street, home, fault, passUntil } = await reportingStreet(new Set(["dep2"]));
+  await street.gateway("dep2").stop();
   await street.pass(6, {});
   street.cutPower("dep3");
+  street.cutPower("dep4");
+  await street.restart("dep2");
   await passUntil("LEDGER_STANDS");
 
   const { release, vote } = (await home()) ?? {};
-  assert.equal([release, vote], [undefined, "absent"]);
-  assert.is((await fault("NEIGHBOUR_NOT_VOTING"))?.says, "dep2 is online, but does not vote.");
+  assert.equal([release, vote, await fault("NEIGHBOUR_NOT_VOTING")], [undefined, null, undefined]);
   await street.stop();
 });
 

@@ -81,7 +81,7 @@ const CASES: readonly (readonly [string, Partial<HomeEvidence>, Partial<StreetTe
   ["this gateway's own wrong clock", { clock: 60_000 }, { ownAheadMs: -60_000 }, "?CLOCK_WRONG"],
   ["an outdated gateway and its effect", { isOutdated: true, ...seen({ absences: 40 }) }, {}, "!OUTDATED ?NOT_VOTING"],
   ["a ledger that lacks recent blocks", STOPPED, { isCurrent: false, isBehind: true }, "?OUTDATED ?NO_READINGS ?GENERATOR_UNREAD ?NOT_VOTING"],
-  ["a voter that was left out before a standstill", STOPPED, { isCurrent: false }, "?OUTDATED ?NO_READINGS ?GENERATOR_UNREAD !NOT_VOTING"],
+  ["a voter that was left out before a standstill", STOPPED, { isCurrent: false }, "?OUTDATED ?NO_READINGS ?GENERATOR_UNREAD ?NOT_VOTING"],
   ["that voter once it reports no blocker", { ...STOPPED, reported: { release: "1", blocker: null } }, { isCurrent: false }, "?OUTDATED ?NO_READINGS ?GENERATOR_UNREAD"],
   ["a voter that reports a blocker", { reported: { release: "1", blocker: "DISK_SPACE_LOW" } }, {}, "!NOT_VOTING"],
 ];
