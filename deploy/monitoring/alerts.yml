@@ -142,13 +142,13 @@ groups:
         annotations:
           summary: "{{ $value }} of the gateways in {{ $labels.street }} settle no intervals"
           runbook: "edso fleet; edso codes LEDGER_STANDS"
-      # Faults about the neighbours are effects while a gateway of the street is overdue or settles nothing.
+      # Faults about the neighbours are effects while the street settles nothing, and on the first day of a silence.
       - alert: EdsoWarning
         expr: >-
           count by (street, code) (
-            edso:fault_reported_seconds{part!="neighbours", code!="LEDGER_STANDS"} unless on (instance, street) edso:gateway_errors
+            edso:fault_reported_seconds{part!="neighbours", code!="LEDGER_STANDS"} unless on (instance, street, part) edso:gateway_errors
             or edso:fault_reported_seconds{part="neighbours"} unless on (street) (
-              time() - edso:gateway_reported_seconds > 420 or edso:gateway_errors or edso:fault_reported_seconds{code="LEDGER_STANDS"}
+              time() - edso:gateway_reported_seconds > 420 < 86400 or edso:fault_reported_seconds{code="LEDGER_STANDS"}
             )
           )
         for: 10m

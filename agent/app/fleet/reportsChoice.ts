@@ -3,6 +3,7 @@
  * in a backup, and outlasts the loss of the password's file.
  */
 
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { OWNER_DIRECTORY } from "../../config/stored/ownerFiles.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
@@ -14,12 +15,16 @@ export const REPORTS_CHOICE_PATH = `${OWNER_DIRECTORY}/${FILE_NAME}`;
 const MAX_BYTES = 16;
 const ON = "on\n";
 
-/** Until the household has chosen, the reports are on, unless it removed its installer before there were any. */
+/**
+ * A damaged file turns the reports off. Without the file, they are on unless the audit log says otherwise, as it does
+ * if the household removed its installer before there were any reports.
+ */
 export function allowsReports(dataDirectory: string): boolean {
-  const stored = readSmallFile(join(dataDirectory, REPORTS_CHOICE_PATH), MAX_BYTES);
-  if (stored !== null) return new TextDecoder().decode(stored) === ON;
+  const path = join(dataDirectory, REPORTS_CHOICE_PATH);
+  if (existsSync(path)) return new TextDecoder().decode(readSmallFile(path, MAX_BYTES) ?? undefined) === ON;
 
-  return !readAudit(dataDirectory).some(({ action }) => action.startsWith("installer-"));
+  const last = readAudit(dataDirectory).findLast(({ action }) => /^(reports|installer)-/.test(action));
+  return last === undefined || last.action === "reports-allowed";
 }
 
 /** The agent reads the choice before each report. */

@@ -17,8 +17,8 @@ const END = 60;
 const GATEWAYS = { "oak-1": 0, "oak-2": 1, "oak-3": 4, "elm-1": 0, "elm-2": 2, "elm-3": 4 };
 const fault = (code, part, severity = "error") => ({ code, severity, part });
 const OFFLINE = fault("PEER_OFFLINE", "neighbours", "warning");
-/** One gateway has this warning all the time. Its alert must hide no other. */
-const STANDING = fault("BACKUP_NO_CODE", "books", "warning");
+/** One gateway has this error all the time. Its alert must hide no other. */
+const STANDING = fault("METER_DOUBTED", "meters");
 
 /** `during` returns a gateway's faults while the event lasts, or null if it sends nothing. */
 const EVENTS = {
@@ -75,7 +75,7 @@ function seriesOf(during) {
 
 function firing(range, minute, alert) {
   return {
-    expr: `group by (alertname, instance, street) (last_over_time(ALERTS{alertstate="firing", code!="BACKUP_NO_CODE"}[${range}]))`,
+    expr: `group by (alertname, instance, street) (last_over_time(ALERTS{alertstate="firing", part!="meters"}[${range}]))`,
     eval_time: `${minute}m`,
     exp_samples: alert ? [{ labels: `{${alert}}`, value: 1 }] : [],
   };
@@ -112,12 +112,17 @@ if (hasPrograms("the alerts for health reports", "promtool")) {
   test("a gateway's alert names its faults, and the dashboard's queries show them", () => {
     const { panels } = JSON.parse(readFileSync(join(ALERTS, "../fleet.json"), "utf8"));
     const rows = [1, 1, 1, 0, 3, 1, 2];
+    const runbook = "edso fleet; edso codes CODE";
     const exp_alerts = [
+      {
+        exp_labels: { instance: "oak-1", street: "oak", part: "meters", severity: "critical" },
+        exp_annotations: { summary: "oak-1 in oak reports METER_DOUBTED", runbook },
+      },
       {
         exp_labels: { instance: "oak-1", street: "oak", part: "disk", severity: "critical" },
         exp_annotations: {
           summary: "oak-1 in oak reports DISK_SPACE_LOW STORE_WRITE",
-          runbook: "edso fleet; edso codes CODE",
+          runbook,
         },
       },
     ];

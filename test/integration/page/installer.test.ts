@@ -234,6 +234,8 @@ test("the owner sees and ends the health reports, and removing the installer end
       // Release 0.5.0 recorded a removal only in the audit log.
       await rm(join(directory, "owner/reports"));
       assert.equal([(await shown()).isAllowed, await choose(true)], [false, true]);
+      await writeFile(join(directory, "owner/reports"), "on\n".repeat(100));
+      assert.is((await shown()).isAllowed, false);
     }),
   ));
 
