@@ -1,8 +1,13 @@
 /** Lets a restored gateway continue a street or site in which no other gateway votes. */
 
 import type { LocalApi } from "../../api/endpoints.ts";
-import { noteLastBillUnknown } from "../../config/stored/billNumberFiles.ts";
+import {
+  isLastBillUnknown,
+  noteLastBillKnown,
+  noteLastBillUnknown,
+} from "../../config/stored/billNumberFiles.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
+import { isAgentError } from "../../core/errors.ts";
 import type { Audit } from "../access/audit.ts";
 
 type Restored = {
@@ -17,9 +22,16 @@ export async function continueAlone(
   { dataDirectory, hasLastBill }: Restored,
   audit: Audit,
 ): Promise<void> {
-  await agent.continueAlone();
+  // The note is stored before the site can issue a bill, and taken back if the agent refuses.
+  const isNoted = !hasLastBill && keepsSiteAccounts(dataDirectory) && !isLastBillUnknown(dataDirectory);
+  if (isNoted) await noteLastBillUnknown(dataDirectory);
+  try {
+    await agent.continueAlone();
+  } catch (error) {
+    if (isNoted && isAgentError(error) && error.code === "API_REFUSED")
+      await noteLastBillKnown(dataDirectory);
+    throw error;
+  }
 
-  // This follows the agent's consent, so that the command has no effect on a site that was not restored.
-  if (!hasLastBill && keepsSiteAccounts(dataDirectory)) await noteLastBillUnknown(dataDirectory);
   await audit({ action: "continued-alone" });
 }
