@@ -7,7 +7,6 @@
 import { isRoleSet, METER_ROLES, type MeterRole, ROLE_SETS } from "../../core/membership/enrolment.ts";
 import { MAX_METERS } from "../../core/membership/meterRoles.ts";
 import { type ConfigFault, type ConfigFaultCode, keyOf } from "../../input/configError.ts";
-import { nearest } from "../../input/nearest.ts";
 import type { ConfigSource } from "../../input/yamlSource.ts";
 import { isHttpAddress, isNetworkAddress } from "./lineAddress.ts";
 import {
@@ -278,7 +277,7 @@ function unknownDefinitions(meters: readonly Placed[], known: readonly string[])
       message: `is ${id}, which is not a known meter definition`,
       fix: /[./]/.test(id)
         ? "rename the file: a custom definition must end in .yaml"
-        : `use ${nearest(id, known) ?? `one of ${known.join(", ")}`}`,
+        : "use the definition that `edso meter list` shows for the model on the meter's label",
     }));
 }
 

@@ -185,7 +185,7 @@ const SINGLE: readonly (readonly [what: string, text: string, expected: string, 
     "a definition there is not",
     SOUND.replace("sdm120", "sdm210"),
     "7:21 lines[0].meters[0].definition CONFIG_UNKNOWN_DEFINITION",
-    "use sdm120",
+    "`edso meter list`",
   ],
   [
     "a socket path that is too long",

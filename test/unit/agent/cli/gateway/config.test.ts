@@ -29,7 +29,7 @@ test("prints file, line, column, key, message and fix of every fault, and exits 
     assert.match(run.error, `${path}:3:1 genesis is not a known setting here – `);
     assert.match(
       run.error,
-      `${path}:8:42 lines[0].meters[1].definition is sdm603, which is not a known meter definition – use sdm630`,
+      `${path}:8:42 lines[0].meters[1].definition is sdm603, which is not a known meter definition – use the definition that \`edso meter list\` shows for the model on the meter's label`,
     );
     const json = await edso(["config", "check", "--config", path, "--json"]);
     assert.is(json.exit, 78);

@@ -233,7 +233,7 @@ init("makes nothing when an option is wrong", async () => {
     [["--meter", "grid:sdm120:1:A1:coal"], "the fuel must be one of"],
     [["--meter", "grid:sdm120:248:A1"], "from 1 to 247"],
     [["--meter", "grid:sdm120:1"], "use the form role:definition"],
-    [["--meter", "grid:smd120:1:A1"], "use sdm120"],
+    [["--meter", "grid:smd120:1:A1"], "`edso meter list`"],
     [["--meter", "grid:sdm120:1:A1", "--meter", "consumption:sdm630:2:A2"], "use one of"],
     [["--meter", "consumption:sdm630:1:A2", "--baud", "9601"], "baudRate"],
     [["--meter", "consumption:sdm630:1:A2", "--name", "Dep 1"], "name"],
