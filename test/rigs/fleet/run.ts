@@ -8,6 +8,7 @@ import { REPORT_EVERY_MS } from "../../../agent/core/healthReport.ts";
 import { DAY_MS, MINUTE_MS } from "../../../agent/core/units.ts";
 import { resultOf } from "../../../deploy/update/result.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventually } from "../../support/base/until.ts";
 import { FleetServer } from "../../support/network/fleetServer.ts";
 import { withCommandStreet } from "../../support/processes/commandStreet.ts";
 import { buildProgram, PROGRAM, removeProgram } from "../chaos/program.ts";
@@ -79,6 +80,7 @@ async function run() {
 
       const start = (name, data, url, home) =>
         new Gateway({
+          program: PROGRAM,
           name,
           data,
           url,
@@ -136,7 +138,7 @@ async function measureCosts({ lab, signal, named }): Promise<void> {
   const counted = async () => Number(/bytes (\d+)/.exec(await lab.sh(OAK_HOMES, "nft list counters"))[1]);
 
   // The first report also asks for the time and gets the certificate, so the count begins after it.
-  while ((await counted()) === 0) await sleep(1_000, null, { signal });
+  await eventually("the first report is sent", async () => (await counted()) > 0, { everyMs: 1_000 });
   await sleep(REPORT_EVERY_MS / 3, null, { signal });
   const before = await counted();
 
