@@ -36,7 +36,7 @@ Check the power supply, and then write and prepare another card.\r
 const NO_SSH = `Warning: SSH is off on this card, so nobody can log in to the gateway over the network to repair it.
 To turn it on, create an empty file called ssh on the card.`;
 const NO_SSH_KEY = `Warning: the card has no SSH key, and a login from the internet accepts no password.
-To add one, save your public key as ssh-key.pub on the card.`;
+Save your public key as ssh-key.pub on the card, and log in with it as root.`;
 
 /** A card that is ready for its first start. */
 export type PreparedCard = ImagerCard &
@@ -79,7 +79,7 @@ export async function prepareCard(
   const warnings = [
     ...settings.warnings,
     ...(card.hasSsh ? [] : [NO_SSH]),
-    ...(card.hasSshKey ? [] : [NO_SSH_KEY]),
+    ...(card.hasSshKey || existsSync(join(path, "ssh-key.pub")) ? [] : [NO_SSH_KEY]),
   ];
   return { ...card, ...secrets, boards: settings.boards, warnings };
 }

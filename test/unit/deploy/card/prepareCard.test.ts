@@ -97,6 +97,8 @@ test("warns of a card without SSH, until the file that turns it on is there, and
     assert.equal((await prepare()).warnings, []);
     edit("user-data", "ssh_authorized_keys", "groups");
     assert.match((await prepare()).warnings.join(), "has no SSH key");
+    write("ssh-key.pub", "ssh-ed25519 AAAA");
+    assert.equal((await prepare()).warnings, []);
   }));
 
 test("tells the first start about a real-time clock for as long as the card has one", () =>
