@@ -90,7 +90,7 @@ test("an inverter and the meter behind it become generation and grid at one addr
       await tab.press("Save and continue");
       await tab.sees("Join or create a street");
       const config = await readFile(join(directory, "edso.yaml"), "utf8");
-      const written = [...config.matchAll(/^ +(?:role|definition|unitId): "?([\w-]+)/gm)].map(
+      const written = [...config.matchAll(/^[ -]+(?:role|definition|unitId): "?([\w-]+)/gm)].map(
         ([, value]) => value,
       );
       assert.is(written.join(" "), "generation solaredge-inverter 1 grid solaredge-meter 1");
