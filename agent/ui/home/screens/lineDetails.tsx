@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { LineView, ProofView } from "../../../api/household/accounts.ts";
+import { onDemand } from "../../frame/onDemand.tsx";
 import { Button, FaultText } from "../../shared/form.tsx";
 import { amount, kwh, price, signedAmount } from "../../shared/format.ts";
 import type { Checked, Checks } from "../check.ts";
@@ -19,8 +20,10 @@ import {
 import { laterTexts } from "../laterTexts.ts";
 import { day, t } from "../messages.ts";
 import { useLedger } from "../queries.ts";
-import { DifferenceReason, LateReasons, lateRows, periodText } from "./lateEnergy.tsx";
+import { lateRows, periodText } from "./lateEnergy.ts";
 import { lineAmount, lineTitle } from "./money.tsx";
+
+const WithReasons = onDemand(async () => (await import("./lateReasons.tsx")).loadLateReasons());
 
 export function LineDetails({ live, route: [reference = ""] }: ScreenProps): VNode {
   const query = useLedger<ProofView>(live, `proofs/${encodeURIComponent(reference)}`);
@@ -42,8 +45,7 @@ export function LineDetails({ live, route: [reference = ""] }: ScreenProps): VNo
             <div class="columns">
               <div class="stack">
                 <Calculation line={proof.line} />
-                {proof.line.late && <LateReasons late={proof.line.late} />}
-                {proof.line.cause && <DifferenceReason cause={proof.line.cause} />}
+                <Reasons {...proof.line} />
                 {proof.meters.length > 0 && <Readings {...proof} />}
               </div>
               <div class="stack">
@@ -177,4 +179,18 @@ function verdictText({ checks, isTampered }: Checked): string {
 
   const passed = results.filter((result) => result === true).length;
   return passed === results.length ? texts.right : texts.partly(passed, results.length);
+}
+
+function Reasons({ late, cause }: LineView): VNode | null {
+  if (!late && !cause) return null;
+  return (
+    <WithReasons>
+      {({ LateReasons, DifferenceReason }) => (
+        <>
+          {late && <LateReasons late={late} />}
+          {cause && <DifferenceReason cause={cause} />}
+        </>
+      )}
+    </WithReasons>
+  );
 }

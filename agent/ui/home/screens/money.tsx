@@ -39,7 +39,7 @@ import {
   total,
 } from "../sums.ts";
 import { Amount, Balance } from "./balance.tsx";
-import { periodText } from "./lateEnergy.tsx";
+import { periodText } from "./lateEnergy.ts";
 import { MoneyNote } from "./moneyNote.tsx";
 import { noPricesText } from "./prices.tsx";
 
@@ -272,7 +272,7 @@ function Line({ live, line }: LiveProps & { readonly line: LineView }): VNode {
           {lineTitle(line)}
           <small>
             {line.late || line.cause ? periodText(live, line, shortDay) : intervalText(live, line.interval)}
-            {line.cause && ` · ${laterTexts.late.differences[line.cause].label}`}
+            {line.cause && ` · ${laterTexts.late.differences[line.cause]}`}
             {isDirect && ` · ${laterTexts.money.direct}`}
           </small>
         </span>

@@ -1,10 +1,9 @@
-/** Puts the facts of late energy into words: its period, its priced energy and the reasons for its prices. */
+/** Puts the facts of late energy into words: its period and its priced energy. */
 
-import type { VNode } from "preact";
 import type { LateView, LineView } from "../../../api/household/accounts.ts";
 import { clock, kwh, price, signedAmount } from "../../shared/format.ts";
 import { startOf } from "../calendar.ts";
-import { Section, type ValueRow } from "../components.tsx";
+import type { ValueRow } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import type { Live } from "../live.ts";
 
@@ -33,30 +32,4 @@ export function lateRows({ parts, nettedWh }: LateView): readonly ValueRow[] {
     ],
   );
   return nettedWh === 0 ? priced : [...priced, [late.netted(kwh(nettedWh)), signedAmount(0, 6)]];
-}
-
-export function LateReasons({ late }: { readonly late: LateView }): VNode {
-  const texts = laterTexts.late;
-  return (
-    <>
-      <Section title={texts.causeTitle}>
-        <p>{texts.causes[late.cause]}</p>
-      </Section>
-      <Section title={texts.ruleTitle}>
-        <p>
-          {texts.rules[late.rule]} {late.excludedWh !== 0 && texts.excluded(kwh(late.excludedWh))}
-        </p>
-      </Section>
-      {late.mayLackPrices && <p class="notice">{texts.droppedPrices}</p>}
-    </>
-  );
-}
-
-/** Says why the final settlement has added a line. */
-export function DifferenceReason({ cause }: { readonly cause: NonNullable<LineView["cause"]> }): VNode {
-  return (
-    <Section title={laterTexts.late.differenceTitle}>
-      <p>{laterTexts.late.differences[cause].why}</p>
-    </Section>
-  );
 }
