@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Login, RemoteAccessView } from "../../../ports/remoteAccess.ts";
 import type { PartiesView } from "../../../web/access/partiesView.ts";
+import { onDemand } from "../../frame/onDemand.tsx";
 import { refreshOwner } from "../../frame/session.ts";
 import { type Answer, act, askHousehold, Secret } from "../../gateway.ts";
 import { type Fault, useAction } from "../../shared/action.ts";
@@ -15,11 +16,11 @@ import { laterTexts } from "../laterTexts.ts";
 import { t } from "../messages.ts";
 import { faultOf } from "../owner.ts";
 import { SwitchRow } from "../switchRow.tsx";
-import { SupportRows } from "./support.tsx";
 
 type Send = (action: string, body: object) => Promise<Fault | null>;
 type Props = PartiesView & { readonly send: Send };
 
+const WithSupport = onDemand(async () => (await import("./support.tsx")).loadSupport());
 const timeText = dateText({ dateStyle: "medium", timeStyle: "short" });
 
 export function Parties(): VNode {
@@ -89,10 +90,14 @@ function Installer({ remote, reports, measurementsUntilMs: untilMs, send }: Prop
           />
         )}
         {access?.canRemoveLogins && (
-          <SupportRows
-            {...access}
-            onChoose={(loginTimes) => action.run(() => send("logins", { loginTimes }))}
-          />
+          <WithSupport fallback={(text) => <li class="quiet">{text}</li>}>
+            {({ SupportRows }) => (
+              <SupportRows
+                {...access}
+                onChoose={(loginTimes) => action.run(() => send("logins", { loginTimes }))}
+              />
+            )}
+          </WithSupport>
         )}
         {access?.logins.map((login) => (
           <LoginRow {...login} />

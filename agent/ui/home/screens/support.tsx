@@ -3,16 +3,27 @@
 import type { VNode } from "preact";
 import type { LoginTimes, RemoteAccessView, SupportSession } from "../../../ports/remoteAccess.ts";
 import { dateText } from "../../shared/format.ts";
+import { translated } from "../../shared/translated.ts";
 import { Item } from "../components.tsx";
-import { laterTexts } from "../laterTexts.ts";
 import { SwitchRow } from "../switchRow.tsx";
+import type { enSupport } from "../texts/enSupport.ts";
 
 type Props = RemoteAccessView & { onChoose(kind: LoginTimes["kind"]): void };
 
 const timeText = dateText({ dateStyle: "medium", timeStyle: "short" });
 
-export function SupportRows({ loginTimes, tunnel, onChoose }: Props): VNode {
-  const texts = laterTexts.access.installer;
+let texts: typeof enSupport;
+
+/** Loads the texts, and returns the component that needs them. */
+export async function loadSupport() {
+  texts = await translated({
+    en: async () => (await import("../texts/enSupport.ts")).enSupport,
+    de: async () => (await import("../texts/deSupport.ts")).deSupport,
+  })();
+  return { SupportRows };
+}
+
+function SupportRows({ loginTimes, tunnel, onChoose }: Props): VNode {
   const isAlways = loginTimes.kind === "always";
   const isOpen = loginTimes.untilMs !== undefined;
   const withoutSupport = isAlways ? "always" : "closed";
@@ -50,7 +61,6 @@ export function SupportRows({ loginTimes, tunnel, onChoose }: Props): VNode {
 }
 
 function supportText({ kind, untilMs }: LoginTimes, hasTunnel: boolean): string {
-  const texts = laterTexts.access.installer;
   if (untilMs !== undefined) return (hasTunnel ? texts.tunnelUntil : texts.supportUntil)(timeText(untilMs));
 
   const sentences = [kind === "closed" && texts.supportClosed, hasTunnel && texts.tunnelClosed];
@@ -59,7 +69,6 @@ function supportText({ kind, untilMs }: LoginTimes, hasTunnel: boolean): string 
 
 /** The answer to closing support can arrive before the sessions have recorded their end. */
 function sessionText({ fromMs, untilMs, isOpen }: SupportSession, isSupportOpen: boolean): string {
-  const texts = laterTexts.access.installer;
   const from = timeText(fromMs);
   if (untilMs !== null) return texts.sessionEnded(from, timeText(untilMs));
   return isOpen && isSupportOpen ? texts.sessionOpen(from) : texts.sessionCut(from);
