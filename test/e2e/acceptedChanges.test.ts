@@ -10,12 +10,13 @@ import { liveClock } from "../support/base/liveClock.ts";
 import { QUARTER_MS } from "../support/base/quarterMs.ts";
 import { until } from "../support/base/until.ts";
 import { type GuideShell, outputWith, type Started, withSteppedShell } from "../support/guides/guideShell.ts";
-import { untilConnected } from "../support/processes/nextBlock.ts";
+import { stepUntil, untilConnected } from "../support/processes/nextBlock.ts";
 import { lowerProtocolVersion } from "../support/streets/olderGenesis.ts";
 
 const test = suite("accepted changes");
 
 const PRICES = "--currency EUR --time-zone Europe/Vienna --supplier-sells 0.32 --supplier-buys 0.08";
+const MAX_STEPS = 5;
 const ADMIN = "--admin-keys admin --data h1";
 const addressOf = (home: number) => `/ip4/127.0.0.1/tcp/${4100 + home}`;
 
@@ -65,8 +66,13 @@ test("a payment and prices survive a restart and a power cut, and expired prices
     await shell.stepUntil("edso accounts --data h2", /h2.*31\.20/);
 
     for (const other of others) await kill(other);
-    await shell.clock.stepTo(shell.clock.nowMs() + 2 * QUARTER_MS);
-    assert.match(await shell.run("edso status --json --data h1 || true"), "no-quorum");
+    // The time until a standstill begins again if the gateway handles its neighbours' last messages after a step.
+    const standsStill = async () => {
+      const status = await shell.run("edso status --json --data h1 || true");
+      return status.includes("no-quorum");
+    };
+    const pass = () => shell.clock.stepTo(shell.clock.nowMs() + 2 * QUARTER_MS);
+    assert.ok(await stepUntil(standsStill, pass, MAX_STEPS));
     assert.match(await shell.run(`edso tariff set --trade 0.21 --yes ${ADMIN}`), "makes no blocks");
     await kill(one);
 
