@@ -1,4 +1,4 @@
-/** The tolerances of the oracle, each with its reason. docs/contributing/simulations.md lists the main ones. */
+/** The tolerances of the oracle, each with its reason. docs/contributing/simulations.md lists further ones. */
 
 /** Meters are read up to 0.2 s before a boundary, in which a connection of 17 kW carries just under 1 Wh. */
 export const SAMPLING_WH = 1;
