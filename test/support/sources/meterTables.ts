@@ -19,8 +19,7 @@ export function meterTables(): Readonly<Record<string, string>> {
       "|---|---|---|---|---|---|---|",
       ...METER_KINDS.map(row),
     ].join("\n"),
-    phases: separate.map(({ id, maker, model }) => `- \`${id}\` (${maker} ${model})`).join("\n"),
-    sources: ["| Definitions | Source |", "|---|---|", ...sourceRows()].join("\n"),
+    phases: separate.map(({ id }) => `- \`${id}\``).join("\n"),
   };
 }
 
@@ -32,13 +31,4 @@ function row(kind: Kind): string {
   const unitId = (serial ?? tcp)?.unitId ?? "n/a";
   const tested = TESTED_WITH[provenanceOf(kind).testedWith];
   return `| \`${id}\` | ${maker} | ${model} | ${line} | ${unitId} | ${status} | ${tested} |`;
-}
-
-function sourceRows(): readonly string[] {
-  const bySource = new Map<string, readonly string[]>();
-  for (const kind of METER_KINDS) {
-    const { source } = provenanceOf(kind);
-    bySource.set(source, [...(bySource.get(source) ?? []), `\`${kind.id}\``]);
-  }
-  return [...bySource].map(([source, ids]) => `| ${ids.join(", ")} | ${source} |`);
 }
