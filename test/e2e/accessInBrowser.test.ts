@@ -20,6 +20,8 @@ async function keptCode(tab: Tab): Promise<string> {
   assert.equal(await pageFlaws(tab), []);
   const code = await tab.evaluate("document.querySelector('code').textContent");
   await tab.press("I have kept the code");
+  // The page goes on to its next screen by itself, which would replace any address that the test opens before then.
+  await tab.waitsFor(`!document.body.innerText.includes("I have kept the code")`);
   return code;
 }
 
