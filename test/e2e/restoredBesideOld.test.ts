@@ -44,15 +44,20 @@ test("a gateway that is restored beside its original is noticed, and all keep on
     await next();
     const last = await next();
     assert.ok(last > first);
-    const heads = new Set<string>();
-    for (const name of [...HOMES, "twin"]) {
-      const ledger = await street.until(name, async (agent) => {
+    const headOf = (name: string) =>
+      street.until(name, async (agent) => {
         const { ledger } = await agent.status();
-        return ledger.height >= last && ledger;
+        return ledger.height >= last && `${ledger.height} ${ledger.head}`;
       });
-      heads.add(`${ledger.height} ${ledger.head}`);
-    }
-    assert.is(heads.size, 1);
+    const head = await headOf("oak-2");
+    assert.is(await headOf("oak-3"), head);
+
+    // The neighbours may serve only one of the twins, so each runs alone before its ledger is compared.
+    await street.end("twin");
+    assert.is(await headOf("oak-1"), head);
+    await street.end("oak-1");
+    await street.restart("twin");
+    assert.is(await headOf("twin"), head);
   }));
 
 /** The twin needs another TCP port on this computer, and the meters stay with the original. */
