@@ -1,5 +1,7 @@
 /** A street of real processes of any release on 127.0.0.1. Each process sees the memory size of a Pi Zero 2 W. */
 
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
 import { rm, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
@@ -32,6 +34,7 @@ const START_MS = { gateway: 5_000, link: 80 } as const;
 const WAVE = 5 * availableParallelism();
 const PATIENCE_MS = 900_000;
 const LOOK_MS = 1_000;
+const PRIVATE_DHT = join(import.meta.dirname, "../../support/network/runPrivateDht.ts");
 
 /** The street to run. Without `addressesOf` it has its own network, in which every packet is the street's. */
 export type StreetPlan = Pick<
@@ -42,6 +45,8 @@ export type StreetPlan = Pick<
   readonly mode?: StreetOptions["mode"];
   /** If set, the first interval is the one in which the gateways start, and so has no readings. */
   readonly hasBegun?: true;
+  /** If set, the gateways have no addresses, and connect automatically through a DHT in their own network. */
+  readonly isAutomatic?: true;
   /** Settings that replace those of the demo on every gateway. */
   readonly settings?: Partial<ConfigInput>;
   /** Returns the flags for Node, by the gateway's index. */
@@ -93,8 +98,10 @@ export async function withStreet<Result>(
     }
     run.tell(`${plan.gateways} gateways: ${what}, after ${Math.round((Date.now() - fromMs) / 1000)} s`);
   };
+  const dht = plan.isAutomatic ? startDht(inside) : null;
   try {
-    await startLines(laidOut, plan, lines);
+    const automatic = dht && { autoConnect: true, bootstrapNodes: [await bootstrapNodeOf(dht)] };
+    await startLines(laidOut, { ...plan, settings: { ...plan.settings, ...automatic } }, lines);
     await startInWaves({ gateways, until }, WAVE * (plan.slowed ?? 1));
     return await use({
       ...laidOut,
@@ -105,6 +112,7 @@ export async function withStreet<Result>(
       until,
     });
   } finally {
+    dht?.kill();
     await Promise.all(gateways.map((gateway) => gateway.kill()));
     await Promise.allSettled([
       ...lines.map((line) => line.stop()),
@@ -134,6 +142,7 @@ async function layOut(plan: StreetPlan): Promise<Street> {
   const startMs = plan.gateways * (START_MS.gateway + plan.gateways * START_MS.link);
   const street = {
     ...plan,
+    ...(plan.isAutomatic && { addressesOf: () => [] }),
     seed: "42",
     mode: plan.mode ?? "islanded",
     plan: DEFAULT_STREET,
@@ -141,6 +150,16 @@ async function layOut(plan: StreetPlan): Promise<Street> {
   } as const;
   const leadMs = Math.round(startMs / availableParallelism() / (plan.slowed ?? 1));
   return layOutStreet(street, DEPENDENCIES, plan.hasBegun ? leadMs - plan.intervalSeconds * 1000 : leadMs);
+}
+
+function startDht(inside: MeasuredStreet["inside"]): ChildProcess {
+  const [file, ...args] = inside([process.execPath, "--import", "tsx", PRIVATE_DHT]);
+  return spawn(file, args, { stdio: ["ignore", "pipe", "inherit"] });
+}
+
+async function bootstrapNodeOf(dht: ChildProcess): Promise<string> {
+  const [line] = await once(dht.stdout!, "data", { signal: AbortSignal.timeout(PATIENCE_MS) });
+  return String(line).trim().split(" ").at(-1)!;
 }
 
 async function startLines(street: Street, plan: StreetPlan, started: SimulatedLine[]): Promise<void> {
@@ -154,7 +173,7 @@ async function startLines(street: Street, plan: StreetPlan, started: SimulatedLi
     const config = gatewayConfig(place, line.path);
     // Unless its first port is fixed, a gateway does not use mDNS, which would bypass the enrolled addresses.
     const listen = [
-      ...(plan.addressesOf === undefined ? [] : ["/ip4/127.0.0.1/tcp/0"]),
+      ...(plan.addressesOf === undefined && !plan.isAutomatic ? [] : ["/ip4/127.0.0.1/tcp/0"]),
       ...(config.listen ?? []),
     ];
     await writeFile(

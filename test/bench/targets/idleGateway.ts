@@ -4,31 +4,19 @@
  */
 
 import type { ChildProcess } from "node:child_process";
-import { randomBytes } from "node:crypto";
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { HOUSEHOLD_EVENTS } from "../../../agent/api/household/endpoints.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
-import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
-import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
 import { isRunning } from "../../support/processes/isRunning.ts";
 import { pidsOf } from "../street/costs.ts";
 import { blocksOf } from "../street/gatewayLog.ts";
 import { type MeasuredStreet, withStreet } from "../street/measuredStreet.ts";
 import { median } from "../timing.ts";
 import { type Figure, type Run, rounded } from "./figure.ts";
-import { environmentOf } from "./installedPackage.ts";
+import { openDashboard } from "./openDashboard.ts";
 import { memoryOf } from "./smallMachine.ts";
-import {
-  type Activity,
-  activityOf,
-  highestFileMiB,
-  START_LIMIT_MS,
-  started,
-  withChildren,
-} from "./watchedProcesses.ts";
+import { type Activity, activityOf, highestFileMiB, started, withChildren } from "./watchedProcesses.ts";
 
 /** `settleMs` counts from the agents' start, after which V8 collects garbage for about 20 s. */
 const SIZES = {
@@ -44,11 +32,6 @@ const QUARTER_HOUR_SECONDS = 900;
 const BUSY = { intervalSeconds: 5, blocks: 24 } as const;
 /** The meters are read this close to the end of an interval. */
 const BOUNDARY_MS = 3_000;
-/** The street has a network of its own, so every port is free. */
-const PAGE_PORT = 8080;
-/** Follows the events, and prints a line for each one that shows the agent's data. */
-const PHONE = `require("http").get(process.argv[1], (events) =>
-  events.on("data", (event) => event.includes('"home":{') && console.log("event")))`;
 
 /** The first gateway of a street, with its web UI and one phone. */
 type Watched = {
@@ -145,23 +128,9 @@ async function watch(
   nodes: { readonly own: string; readonly bare: string },
   children: ChildProcess[],
 ): Promise<Watched> {
-  const start = (word: string, ...command: readonly string[]) =>
-    started(street.beside(command), word, children);
-  const { directory } = street.gateways[0]!.place;
-  await new OwnerFiles(directory, randomBytes).choose({ isOpen: true });
-  const page = new EdsoProcess(
-    ["page", "--config", join(directory, CONFIG_FILE_NAME), "--port", `${PAGE_PORT}`],
-    {
-      command: street.beside([...environmentOf(program, "edso-page"), nodes.own, program]),
-      env: { PATH: process.env.PATH },
-    },
-  );
-  children.push(page.child);
-  await page.logged("page.listening", 1, START_LIMIT_MS);
-  const events = `http://127.0.0.1:${PAGE_PORT}${HOUSEHOLD_EVENTS.path}`;
-  await start("event", process.execPath, "-e", PHONE, events);
-  const bare = await start("up", nodes.bare, "-e", "fs.writeSync(1, 'up\\n'); setInterval(() => {}, 1e9)");
-  const pids = [pidsOf(street)[0]!, page.pid];
+  const pids = await openDashboard(street, [nodes.own, program], children);
+  const idle = [nodes.bare, "-e", "fs.writeSync(1, 'up\\n'); setInterval(() => {}, 1e9)"];
+  const bare = await started(street.beside(idle), "up", children);
   return { street, pids, fileMiB: highestFileMiB(pids), bareMiB: memoryOf(bare.pid).pssMiB };
 }
 

@@ -15,6 +15,7 @@ import { measureEstimate } from "./estimate.ts";
 import { type Figure, type Run, type Size, TARGETS, type Target } from "./figure.ts";
 import { measureHomeApart } from "./homeProcess.ts";
 import { measureIdleGateway } from "./idleGateway.ts";
+import { measureIdleMinute } from "./idleMinute.ts";
 import { measureBackup, measureNewCard, measureProof } from "./ledgerReads.ts";
 import { measurePayments } from "./payments.ts";
 import { measureQuestions, QUESTIONS } from "./questions.ts";
@@ -33,8 +34,11 @@ const COMPUTED: readonly Target[] = ["round", "growth", "sizes"];
 type Measure = readonly [
   ids: readonly Target[],
   measure: (run: Run, wanted: readonly Target[]) => Promise<readonly Figure[]>,
-  /** A measurement that mostly waits for real quarter hours runs beside the others. */
-  kind?: "waits",
+  /**
+   * A measurement that `waits` for real quarter hours runs beside the others. One that `compares` runs the earlier
+   * release itself, at the same time as the program.
+   */
+  kind?: "waits" | "compares",
 ];
 
 const MEASURES: readonly Measure[] = [
@@ -52,6 +56,7 @@ const MEASURES: readonly Measure[] = [
   [QUESTIONS, measureQuestions],
   ...COMPUTED.map((id): Measure => [[id], (run) => measureComputed(id, run)]),
   [["memory", "wake-ups"], measureIdleGateway],
+  [["idle", "idle-auto", "idle-crowd"], measureIdleMinute, "compares"],
   [["recalls"], measureRecalls],
   [["card"], measureCard],
   [["traffic"], measureTraffic],
@@ -115,7 +120,7 @@ async function run({ size, store, program, against, only }: ReturnType<typeof re
         broken.push(`${ids.join(", ")} could not be measured for ${measured}: ${error}`);
         return [];
       });
-    const earlier = against === undefined ? null : of(given.oldestProgram);
+    const earlier = against === undefined || kind === "compares" ? null : of(given.oldestProgram);
     if (kind !== "waits") await earlier;
     const found = await of(own);
     figures.push(...(earlier === null ? found : withEarlier(found, await earlier)));

@@ -8,4 +8,10 @@ testShortRuns([
     prints: [/^\| `memory` .* PSS [1-9]\d+/m, /^\| `wake-ups` /m],
     args: ["--only", "memory,wake-ups"],
   },
+  {
+    rig: "bench",
+    does: "measures the CPU time of an idle minute",
+    prints: [/^\| `idle` .* dashboard.*\d ms and /m, /^\| `idle-auto` /m, /^\| `idle-crowd` .*\d ms/m],
+    args: ["--only", "idle,idle-auto,idle-crowd"],
+  },
 ]);
