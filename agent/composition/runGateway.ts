@@ -1,7 +1,7 @@
 /** Assembles a gateway's agent from adapters, drivers and services. */
 
 import { randomBytes } from "node:crypto";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { lenderOf } from "../../drivers/commissioning/lineLender.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { openClock } from "../adapters/clock/openClock.ts";
@@ -9,6 +9,7 @@ import { systemClock } from "../adapters/clock/systemClock.ts";
 import { claimGateway } from "../adapters/http/gatewayClaim.ts";
 import { ApiServer, type ApiServerModules } from "../adapters/http/server.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
+import { idleBetweenChanges } from "../adapters/machine/outsideChanges.ts";
 import { batchVerify } from "../adapters/signer/batchVerify.ts";
 import { openSigner } from "../adapters/signer/fileSigner.ts";
 import { loadKeys } from "../adapters/signer/keyFiles.ts";
@@ -18,7 +19,7 @@ import { updateReport } from "../adapters/systemd/updateReport.ts";
 import { createTransport } from "../adapters/transport/libp2pTransport.ts";
 import { GatewayVisitorAccess } from "../adapters/transport/visits/gatewayVisitorAccess.ts";
 import { adoptWaiting } from "../app/admin/adoptWaiting.ts";
-import { readInviter } from "../app/founding/invitations/invitationFiles.ts";
+import { invitationFolder, readInviter } from "../app/founding/invitations/invitationFiles.ts";
 import { forgetRecovery, refuseSecondReport } from "../app/recovery/knownRecovery.ts";
 import { RecoveryHosts } from "../app/recovery/recoveryHosts.ts";
 import type { AgentSettings } from "../app/settings/agentSettings.ts";
@@ -108,6 +109,15 @@ export async function superviseAgent(
       claim.isAlone ? writeStartNote(config.api.socket, line) : undefined;
     const agent = await superviseOwnRuns(settings, { clock, logger, stopping, keepNote }, simulation);
     void agent.done.then(claim.end, claim.end);
+
+    // The gateways of a simulation share one process, and their clocks are not this one.
+    if (simulation !== undefined) return agent;
+    const invitations = invitationFolder(config.dataDirectory);
+    const endIdle = idleBetweenChanges([config.dataDirectory, dirname(invitations), invitations], {
+      clock,
+      logger,
+    });
+    void agent.done.then(endIdle, endIdle);
     return agent;
   } catch (error) {
     claim.end();

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { AgentSettings } from "../app/settings/agentSettings.ts";
 import { restartDelayMs } from "../app/settings/restartDelay.ts";
-import { onTick } from "../base/ticks.ts";
+import { onChangeTick } from "../base/ticks.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { isAgentError } from "../core/errors.ts";
 import type { Cancel, Clock } from "../ports/clock.ts";
@@ -72,10 +72,12 @@ export async function followSettings(config: Config, follower: Follower, closers
     if (isStopped) return;
     const delayMs = restartDelayMs(clock.nowMs(), agent.ledger.next.genesis.intervalMs);
     if (!isTakenOver) logger.info("settings.restarting", { delayMs });
-    cancel = isTakenOver ? onTick(clock, CHECK_MS, () => void check()) : clock.after(delayMs, onRestart);
+    cancel = isTakenOver
+      ? onChangeTick(clock, CHECK_MS, () => void check())
+      : clock.after(delayMs, onRestart);
   };
   await startIntegrations(config, follower, integrations);
-  cancel = onTick(clock, CHECK_MS, () => void check());
+  cancel = onChangeTick(clock, CHECK_MS, () => void check());
 }
 
 /** Returns the settings that only a new run takes over. The web UI reads `page` itself. */

@@ -5,6 +5,7 @@
 
 import type { AgentView } from "../api/agentView.ts";
 import type { StatusView } from "../api/status.ts";
+import { isIdle } from "../base/ticks.ts";
 import type { Cancel, Clock } from "../ports/clock.ts";
 import type { ServiceManager } from "../ports/serviceManager.ts";
 import type { SupervisedRuns } from "./supervisor.ts";
@@ -72,7 +73,8 @@ export class Heartbeat {
     if (silenceMs === null) return;
     this.#cancel = this.#clock.after(silenceMs / BEATS_PER_TIMEOUT, () => this.#beat());
     this.#manager.notify({ isAlive: true });
-    void this.#reportStatus();
+    // Each change of the line is also logged, so it cannot have changed in an idle process.
+    if (!isIdle()) void this.#reportStatus();
   }
 
   /**

@@ -5,7 +5,9 @@
  *
  * @source @serialport/bindings-cpp, src/unix-read.ts and src/unix-write.ts
  */
+
 import { readSync, writeSync } from "node:fs";
+import { noteChange } from "../../agent/base/ticks.ts";
 
 /** The members of an open port that are needed for reading and writing. */
 export type OpenPort = {
@@ -29,7 +31,11 @@ export function useMainThread(port: OpenPort): void {
         port.poller.once("readable", (error) => (error ? reject(error) : resolve())),
       );
     const bytesRead = bytesMoved(port, (fd) => readSync(fd, buffer, offset, length, null));
-    return bytesRead > 0 ? { buffer, bytesRead } : readInPool(buffer, offset, length);
+    if (bytesRead > 0) return { buffer, bytesRead };
+
+    // An unplugged adapter is readable but has no bytes.
+    noteChange();
+    return readInPool(buffer, offset, length);
   };
   port.write = async (buffer) => {
     const written = bytesMoved(port, (fd) => writeSync(fd, buffer));

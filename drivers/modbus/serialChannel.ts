@@ -2,7 +2,7 @@
 
 import { isatty } from "node:tty";
 import { SerialPort } from "serialport";
-import { onTick } from "../../agent/base/ticks.ts";
+import { onChangeTick } from "../../agent/base/ticks.ts";
 import { after, monotonicMs } from "../../agent/base/timers.ts";
 import type { ByteChannel, ChannelListener } from "./byteChannel.ts";
 import { useMainThread } from "./mainThreadIo.ts";
@@ -85,7 +85,7 @@ export class SerialChannel implements ByteChannel {
   }
 
   #watch(): void {
-    this.#stopWatching = onTick({ after, monotonicMs }, LOOK_FOR_HANG_UP_MS, () => {
+    this.#stopWatching = onChangeTick({ after, monotonicMs }, LOOK_FOR_HANG_UP_MS, () => {
       this.#watch();
       this.#lookForHangUp();
     });

@@ -3,9 +3,11 @@
  * boot. The trust remains if NTP stops answering, its daemon is upgraded or the agent restarts, because a
  * crystal drifts by seconds a day and not by whole intervals.
  */
+
 import { type ChildProcess, execFile } from "node:child_process";
 import { open, readFile, rm, stat } from "node:fs/promises";
 import { dirname } from "node:path";
+import { noteChange } from "../../base/ticks.ts";
 import type { ClockTrust } from "../../ports/clock.ts";
 import {
   CLOCK_MARKERS,
@@ -100,6 +102,7 @@ export class ClockWatch {
     if (!this.#isWatching()) return;
     this.#trust = "synchronised";
     clearTimeout(this.#timer);
+    noteChange();
     // If the write fails, the clock is still trusted. The next start only has to check again.
     this.#remembered = rememberSet(this.#options).catch(() => {});
   }

@@ -1,8 +1,10 @@
 /** The local API of a running agent: HTTP over a Unix socket that only the agent's user can open. */
+
 import { createServer, type RequestListener, type Server } from "node:http";
 import type { AgentView } from "../../api/agentView.ts";
 import type { JoiningView } from "../../api/joining.ts";
 import type { ProbeView } from "../../api/selftest.ts";
+import { noteChange } from "../../base/ticks.ts";
 import type { LineLender } from "../../ports/commissioning.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Expose } from "../../ports/metrics.ts";
@@ -54,6 +56,7 @@ export class ApiServer {
     // first request.
     let routes: Promise<RequestListener> | undefined;
     this.#server = createServer(async (request, response) => {
+      if (request.method !== "GET") response.once("close", noteChange);
       routes ??= import("./api.ts").then(({ apiListener }) => apiListener(modules));
       const answer = await routes;
       if (!request.socket.destroyed) answer(request, response);

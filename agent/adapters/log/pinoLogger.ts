@@ -2,7 +2,9 @@
  * Writes log events as lines. pino's destination is synchronous, so everything logged before an exit has been
  * written. If the stream stops accepting lines, they are lost and the agent keeps running.
  */
+
 import pino from "pino";
+import { noteChange } from "../../base/ticks.ts";
 import type { LogFields, Logger } from "../../ports/logger.ts";
 import { errorFields, lineFields } from "./logFields.ts";
 import { detectLogFormat, type LogFormat } from "./logFormat.ts";
@@ -25,6 +27,8 @@ export type LoggerOptions = {
 export function openLogger(options: LoggerOptions): Logger {
   const { level, format = detectLogFormat(STDOUT, process.env), write = stdoutWriter() } = options;
   const log = (at: LogLevel, event: string, fields: LogFields = {}) => {
+    // Whatever is worth a line may concern a periodic check, whether or not the line is written.
+    if (at !== "debug") noteChange();
     if (LOG_LEVELS.indexOf(at) < LOG_LEVELS.indexOf(level)) return;
     const { says, code, ...rest } = lineFields(fields);
     // journalctl cuts a line off at the terminal's edge, and shows the time and the level itself.

@@ -9,7 +9,7 @@ import { createHash } from "node:crypto";
 import { networkInterfaces } from "node:os";
 import { Bonjour } from "bonjour-service";
 import { backOff } from "../../base/backOff.ts";
-import { onTick } from "../../base/ticks.ts";
+import { onChangeTick } from "../../base/ticks.ts";
 import { addressAt } from "../../core/membership/publicAddress.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Lan, LanSearch } from "../../ports/lan.ts";
@@ -106,7 +106,7 @@ export class MemberSearch {
   }
 
   #check(): void {
-    this.#cancel = onTick(this.#clock, CHECK_MS, () => this.#check());
+    this.#cancel = onChangeTick(this.#clock, CHECK_MS, () => this.#check());
     this.#noteMove();
     const wanted = this.#search.wanted();
     const hasLostOne = wanted.some((peerId) => !this.#wanted.has(peerId));

@@ -53,7 +53,7 @@ export type NodeSetup = {
   /** Admits the gateways that this one has invited. Without it, only members are admitted. */
   readonly visitorAccess?: NodeVisitorAccess | undefined;
   readonly register: MetricsRegister;
-  readonly clock: Pick<Clock, "after" | "monotonicMs">;
+  readonly clock: Pick<Clock, "after" | "monotonicMs" | "nowMs">;
 };
 
 /** Creates a node that is not started yet. */

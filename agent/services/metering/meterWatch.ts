@@ -4,6 +4,7 @@
  *
  * @source docs/reference/health.md, "Meters"
  */
+import { noteChange, noteChangeIn } from "../../base/ticks.ts";
 import { unreachedUnitHint } from "../../codes/connectionAdvice.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -18,6 +19,8 @@ import {
 
 /** A meter whose requests are observed. */
 export type WatchedMeter = MeteredMeter & { readonly responses: () => MeterResponses };
+
+type Seen = Pick<MeterResponses, "sample" | "respondedAtMs" | "failure" | "hint">;
 
 /** The number of requests in a row that must fail. The driver sends as many for an ordinary sample. */
 export const FAILED_REQUESTS = 3;
@@ -46,11 +49,8 @@ export function watchMeter<Metered extends MeteredMeter>(
   isPrivate = false,
 ): Metered & WatchedMeter {
   const { meter, telegramTimeoutMs } = metered;
-  let seen: Pick<MeterResponses, "sample" | "respondedAtMs" | "failure" | "hint"> = {
-    sample: null,
-    respondedAtMs: null,
-    failure: null,
-  };
+  let seen: Seen = { sample: null, respondedAtMs: null, failure: null };
+  const patienceMs = Math.max(SILENT_MS, telegramTimeoutMs ?? 0);
   let failures = 0;
   let workedAtMs = clock.monotonicMs();
   let askedAtMs = Number.NEGATIVE_INFINITY;
@@ -60,6 +60,9 @@ export function watchMeter<Metered extends MeteredMeter>(
   const sample: Meter["sample"] = async (purpose, onceWithinMs) => {
     askedAtMs = clock.monotonicMs();
     if (telegramTimeoutMs !== undefined) waiting ??= { sinceMs: askedAtMs, telegrams: meter.counters().ok };
+    const before = responses();
+    // A wait for a telegram makes the meter silent before it fails.
+    const cancelNote = waiting && !before.isSilent ? noteChangeIn(patienceMs - SAMPLE_PERIOD_MS) : null;
     try {
       const taken = withPlausiblePower(await meter.sample(purpose, onceWithinMs));
       const isBetween = purpose === "profile" || purpose === "power";
@@ -77,12 +80,13 @@ export function watchMeter<Metered extends MeteredMeter>(
       throw error;
     } finally {
       waiting = null;
+      cancelNote?.();
+      if (isNews(seen.failure, before)) noteChange();
     }
   };
 
   const responses = (): MeterResponses => {
     const nowMs = clock.monotonicMs();
-    const patienceMs = Math.max(SILENT_MS, telegramTimeoutMs ?? 0);
     // A meter that sends other lists while its counters are awaited is not silent.
     const waitedMs =
       waiting !== null && waiting.telegrams === meter.counters().ok ? nowMs - waiting.sinceMs : 0;
@@ -115,6 +119,11 @@ export function liveSample({ responses }: MeteredMeter, last: LastSample | undef
     return atBoundary;
   if (sample !== null && failure === null) return { kind: "measured", sample };
   return { ...atBoundary, lastTakenAtMs: respondedAtMs };
+}
+
+/** An inverter fails in the same way all night, which is no news once it counts as silent. */
+function isNews(failure: string | null, before: MeterResponses): boolean {
+  return failure !== before.failure || (failure !== null && !before.isSilent);
 }
 
 function withPlausiblePower(sample: MeterSample): MeterSample {

@@ -5,7 +5,7 @@
  * @source docs/reference/protocol/display-names.md, "Distribution"
  */
 
-import { onTick } from "../../base/ticks.ts";
+import { onChangeTick } from "../../base/ticks.ts";
 import { Turns } from "../../base/turns.ts";
 import { toHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
@@ -144,7 +144,7 @@ export class MemberRecordSharing<Content> {
 
   #wake(): void {
     if (this.#isStopped) return;
-    this.#cancel = onTick(this.#modules.clock, CHECK_MS, () => {
+    this.#cancel = onChangeTick(this.#modules.clock, CHECK_MS, () => {
       this.#check()
         .catch((error: unknown) => this.#fail(error))
         .finally(() => this.#wake());

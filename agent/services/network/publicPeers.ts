@@ -6,7 +6,7 @@
  * @source docs/reference/protocol/network.md, "Publicly reachable gateways"
  */
 
-import { onTick } from "../../base/ticks.ts";
+import { noteChange, onChangeTick } from "../../base/ticks.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { addressAt, isPublicAddress, isPublicHost } from "../../core/membership/publicAddress.ts";
@@ -62,6 +62,8 @@ type Neighbour = {
   hasAnswered: boolean;
   /** The counters of the records that the neighbour has, or null until it has reported them. */
   known: ReadonlyMap<MemberId, number> | null;
+  /** The links and the records that the neighbour last reported, as a text that can be compared. */
+  reported?: string;
 };
 
 /** Exchanges address records with neighbours, and tests whether this gateway is publicly reachable. */
@@ -104,7 +106,7 @@ export class PublicPeerService {
   }
 
   #watchLinks(channel: PublicPeerChannel): void {
-    this.#cancelWatch = onTick(this.#modules.clock, LINKS_MS, () => {
+    this.#cancelWatch = onChangeTick(this.#modules.clock, LINKS_MS, () => {
       this.#watchLinks(channel);
       this.#tellLinks(channel);
     });
@@ -130,7 +132,7 @@ export class PublicPeerService {
 
   #wake(channel: PublicPeerChannel): void {
     if (this.#isStopped) return;
-    this.#cancel = onTick(this.#modules.clock, CHECK_MS, () => {
+    this.#cancel = onChangeTick(this.#modules.clock, CHECK_MS, () => {
       this.#check(channel)
         .catch((error: unknown) => {
           if (!this.#isStopped) this.#modules.onFault(error);
@@ -259,7 +261,13 @@ export class PublicPeerService {
         refusals.note(taken.code, "doors", `${member}, from ${this.#nameOf(peerId)}`);
     }
 
-    this.#neighbour(peerId).known = countersOf(news.records, news.known);
+    const neighbour = this.#neighbour(peerId);
+    neighbour.known = countersOf(news.records, news.known);
+    // Most round trips repeat the last one, and a large street has several a minute.
+    const reported = [news.connected, ...neighbour.known].join();
+    if (reported !== neighbour.reported) noteChange();
+    neighbour.reported = reported;
+
     for (const member of news.connected)
       if (this.#roster.byId.has(member)) presence.note(member, clock.nowMs());
 

@@ -5,7 +5,7 @@
  * @source docs/reference/protocol/display-names.md, "The street's name"
  */
 
-import { onTick } from "../../base/ticks.ts";
+import { onChangeTick } from "../../base/ticks.ts";
 import { streetNameOf } from "../../core/membership/displayName.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { StreetNameStore } from "../../ports/displayNameStore.ts";
@@ -63,7 +63,7 @@ export class StreetNameSharing {
 
   #wake(store: StreetNameStore): void {
     if (this.#isStopped) return;
-    this.#cancel = onTick(this.#modules.clock, CHECK_MS, () => {
+    this.#cancel = onChangeTick(this.#modules.clock, CHECK_MS, () => {
       this.#tell(store)
         .catch((error: unknown) => this.#warn(error))
         .finally(() => this.#wake(store));

@@ -6,7 +6,7 @@
  */
 
 import type { RecoveryApi, RecoveryProgress } from "../../api/recovery.ts";
-import { onTick } from "../../base/ticks.ts";
+import { onChangeTick, onTick } from "../../base/ticks.ts";
 import { Turns } from "../../base/turns.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { type Hash, hashOf } from "../../core/hash.ts";
@@ -146,7 +146,8 @@ export class RequestedRecovery implements RecoveryApi {
   #wake(): void {
     if (this.#isStopped) return;
     const isActive = this.#next === null ? isOpen(this.#stage()) : !this.isDeclaredLost;
-    this.#cancel = onTick(this.#modules.clock, isActive ? CHECK_MS.open : CHECK_MS.idle, () => {
+    const schedule = isActive ? onTick : onChangeTick;
+    this.#cancel = schedule(this.#modules.clock, isActive ? CHECK_MS.open : CHECK_MS.idle, () => {
       this.#inTurn(() => this.#check())
         .catch((error: unknown) => this.#fail(error))
         .finally(() => this.#wake());

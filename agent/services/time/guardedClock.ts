@@ -7,7 +7,7 @@
  * @source docs/reference/clock.md, "A clock that jumps ahead"
  */
 
-import { onTick } from "../../base/ticks.ts";
+import { onChangeTick } from "../../base/ticks.ts";
 import { DAY_MS, HOUR_MS, type UnixMs } from "../../core/units.ts";
 import type { Cancel, Clock, ClockTrust, PeerClock, StreetTime } from "../../ports/clock.ts";
 import type { ClockNotes } from "../../ports/clockNotes.ts";
@@ -176,6 +176,6 @@ export class GuardedClock implements Clock {
     const { clock, clockNotes } = this.#modules;
     if (this.jump() !== null) this.#confirmedAtMs = (await clockNotes?.confirmedAtMs()) ?? null;
     this.#noteTrusted();
-    if (!this.#isStopped) this.#cancel = onTick(clock, CHECK_EVERY_MS, () => void this.#check());
+    if (!this.#isStopped) this.#cancel = onChangeTick(clock, CHECK_EVERY_MS, () => void this.#check());
   }
 }

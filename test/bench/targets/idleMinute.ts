@@ -11,10 +11,10 @@ import { type Figure, type Run, ratioFigure, rounded, type Target } from "./figu
 import { openDashboard } from "./openDashboard.ts";
 import { type Activity, activityOf, withChildren } from "./watchedProcesses.ts";
 
-/** After a start, V8 collects garbage for about 20 s, and a gateway stays in the DHT for up to 40 s. */
+/** A gateway creates the folder of its load profile after 70 s, and is idle half a minute later. */
 const SIZES = {
-  whole: { gateways: 4, crowd: 40, settleMs: 90_000, measuredMs: 180_000 },
-  quick: { gateways: 4, crowd: 8, settleMs: 45_000, measuredMs: 60_000 },
+  whole: { gateways: 4, crowd: 40, settleMs: 120_000, measuredMs: 180_000 },
+  quick: { gateways: 4, crowd: 8, settleMs: 105_000, measuredMs: 60_000 },
   smoke: { gateways: 2, crowd: 3, settleMs: 0, measuredMs: 500 },
 } as const;
 const INTERVAL_MS = 900_000;

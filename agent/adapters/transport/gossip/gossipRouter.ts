@@ -38,8 +38,10 @@ export type GossipRouter = {
   pushGossip(peerId: string, offer: RPC.ControlIHave): void;
 };
 
-/** The gossipsub internals that run once a second. heartbeat.test.ts fails if one of them changes. */
+/** The gossipsub internals that the heartbeat uses. heartbeat.test.ts fails if one of them changes. */
 export type GossipUpkeep = {
+  /** The peers that may not join a topic's mesh yet. Only heartbeats remove the entries. */
+  readonly backoff: ReadonlyMap<string, unknown>;
   /** Holds the timer of the next heartbeat. */
   readonly status: { readonly heartbeatTimeout?: NodeJS.Timeout };
   /** `background` lets the scores decay, and `_backgroundInterval` is the timer that calls it. */

@@ -5,9 +5,11 @@
  *
  * @source docs/reference/protocol/network.md, "Detecting a cloned key"
  */
+
 import { randomBytes } from "node:crypto";
 import { isIP } from "node:net";
 import type { Connection } from "@libp2p/interface";
+import { noteChange } from "../../../base/ticks.ts";
 import type { Cancel } from "../../../ports/clock.ts";
 import type { Clone, PeerRequest } from "../../../ports/transport.ts";
 import { hostOf, isThroughRelay } from "../hosts.ts";
@@ -114,6 +116,7 @@ export class CloneWatch {
     // Addresses with an IPv6 zone are dropped, because a zone can contain arbitrary text.
     const valid = [...new Set(hosts)].filter((host) => isIP(host) !== 0 && !host.includes("%"));
     const clone = { peerId, isOwn, hosts: valid.slice(0, MAX_HOSTS) };
+    noteChange();
     this.#found.set(`${peerId} ${isOwn}`, { clone, atMs: this.#options.clock.monotonicMs() });
   }
 }

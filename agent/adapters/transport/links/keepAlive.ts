@@ -3,15 +3,22 @@
  * for about 15 minutes. This uses Yamux pings, which cost 30 bytes, whereas a stream of libp2p's ping
  * protocol costs a kilobyte.
  */
+
 import type { Connection } from "@libp2p/interface";
+import { noteChange } from "../../../base/ticks.ts";
 import { answerTimeoutMs } from "../../../core/consensus/timing.ts";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 
 /**
- * Idle time before a ping. On an idle connection only the side that dialled pings, because its ping also shows
+ * The longest idle time before a ping. On an idle connection only the side that dialled pings, because its ping also shows
  * the other side that it is there.
  */
 const PING_AFTER_MS = { outbound: 20_000, inbound: 21_000 } as const;
+/**
+ * A wait ends early, at a multiple of this time on the wall clock. The whole street then pings at the same moments, and a
+ * gateway handles the pings of many links in one wake-up.
+ */
+const SHARED_MS = { outbound: 10_000, inbound: 500 } as const;
 /** A ping is overdue after this fraction of its timeout, which is 4 s except in the largest streets. */
 const OVERDUE_SHARE = 0.4;
 /** Lets this process read a response that arrived while it was busy. */
@@ -32,7 +39,7 @@ type Watched = Pick<Connection, "abort" | "direction" | "addEventListener">;
  *   behind a message from each of them
  */
 export function keepAlive(
-  clock: Pick<Clock, "after">,
+  clock: Pick<Clock, "after" | "nowMs">,
   muxer: Pinged,
   connection: Watched,
   silentMs = () => Number.POSITIVE_INFINITY,
@@ -42,9 +49,12 @@ export function keepAlive(
   let cancel: Cancel = () => {};
   let isOverdue = false;
   const pingAfterMs: number = PING_AFTER_MS[connection.direction];
+  const sharedMs: number = SHARED_MS[connection.direction];
+  /** Returns the time until the last shared moment before the silence is too long. */
+  const untilDueMs = (leftMs: number) => leftMs - ((clock.nowMs() + leftMs) % sharedMs);
   const ping = (): void => {
     const leftMs = pingAfterMs - silentMs();
-    if (leftMs > 0) {
+    if (leftMs >= sharedMs) {
       wait(leftMs);
       return;
     }
@@ -55,6 +65,7 @@ export function keepAlive(
     cancel = clock.after(overdueMs - READ_MS, () => {
       cancel = clock.after(READ_MS, () => {
         isOverdue = true;
+        noteChange();
         cancel = clock.after(timeoutMs - overdueMs, giveUp);
       });
     });
@@ -65,10 +76,11 @@ export function keepAlive(
         if (!closed.signal.aborted) connection.abort(error);
       });
   };
-  const wait = (delayMs = pingAfterMs) => {
+  const wait = (leftMs = pingAfterMs) => {
     cancel();
+    if (isOverdue) noteChange();
     isOverdue = false;
-    if (!closed.signal.aborted) cancel = clock.after(delayMs, ping);
+    if (!closed.signal.aborted) cancel = clock.after(untilDueMs(leftMs), ping);
   };
   const end = () => {
     closed.abort();
@@ -76,5 +88,5 @@ export function keepAlive(
   };
   connection.addEventListener("close", end, { once: true });
   wait();
-  return () => !isOverdue || silentMs() < pingAfterMs;
+  return () => !isOverdue || silentMs() < pingAfterMs - sharedMs;
 }

@@ -9,7 +9,7 @@ import { setMaxListeners } from "node:events";
 import type { Connection } from "@libp2p/interface";
 import type { Multiaddr } from "@multiformats/multiaddr";
 import { backOff } from "../../../base/backOff.ts";
-import { onTick } from "../../../base/ticks.ts";
+import { IDLE_PERIOD_MS, onChangeTick, onTick } from "../../../base/ticks.ts";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
 import { ringAfter } from "../ringAfter.ts";
@@ -152,7 +152,11 @@ export class LinkKeeper {
     this.#isIdle = isIdle;
     const { clock } = this.#options;
     const check = () => this.#check();
-    this.#cancelCheck = isIdle ? onTick(clock, IDLE_CHECK_MS, check) : clock.after(CHECK_INTERVAL_MS, check);
+    const isDialSoon = this.#links.some((link) => this.#isDue(link, IDLE_PERIOD_MS));
+    const schedule = isDialSoon ? onTick : onChangeTick;
+    this.#cancelCheck = isIdle
+      ? schedule(clock, IDLE_CHECK_MS, check)
+      : clock.after(CHECK_INTERVAL_MS, check);
   }
 
   #canWait(link: Link): boolean {

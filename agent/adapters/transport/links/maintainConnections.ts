@@ -18,7 +18,10 @@ const RESPONDING = new WeakMap<Connection, () => boolean>();
  * Sets up keep-alive pings and write coalescing for every new connection of `node`. Yamux's own keep-alive
  * must be disabled.
  */
-export function maintainConnections(node: Libp2p, clock: Pick<Clock, "after" | "monotonicMs">): void {
+export function maintainConnections(
+  node: Libp2p,
+  clock: Pick<Clock, "after" | "monotonicMs" | "nowMs">,
+): void {
   reduceWindowUpdates();
   node.addEventListener("connection:open", ({ detail: connection }) => {
     // libp2p completes a handshake even if the node has stopped or the connection has closed meanwhile, and

@@ -2,7 +2,9 @@
  * Manages the routes from a running node to its neighbours. In order of preference, these are the LAN, the
  * neighbours' public addresses, an automatic connection and a relay.
  */
+
 import { type Multiaddr, multiaddr } from "@multiformats/multiaddr";
+import { noteChange } from "../../../base/ticks.ts";
 import type { Clock } from "../../../ports/clock.ts";
 import type { Lan } from "../../../ports/lan.ts";
 import type { Logger } from "../../../ports/logger.ts";
@@ -82,6 +84,7 @@ export class Routes {
     const { node, relays, members, links, table } = this.#options;
     const { gossip } = node.services;
     const onChange = () => {
+      noteChange();
       table.forget();
       this.#direct.checkSoon();
     };

@@ -1,4 +1,5 @@
-/** A request protocol of its own between the gateways on the roster. */
+/** A request protocol of its own between the gateways on the roster. It is used only for news, so each message is a change. */
+import { noteChange } from "../../../base/ticks.ts";
 import type { RequestChannel, RequestHandler, RequestLimits } from "../../../ports/transport.ts";
 import type { PeerLinks } from "../links/peerLinks.ts";
 import { TransportError } from "../transportError.ts";
@@ -15,12 +16,14 @@ export class Libp2pRequestChannel implements RequestChannel {
   }
 
   serve(handler: RequestHandler | null): void {
-    this.streams.serve(handler);
+    this.streams.serve(handler && (async (request) => Promise.resolve(handler(request)).finally(noteChange)));
   }
 
   async ask(peerId: string, bytes: Uint8Array, limits: RequestLimits): Promise<Uint8Array> {
     const [connection] = this.#links.connections(peerId);
     if (connection === undefined) throw new TransportError("TRANSPORT_NOT_CONNECTED", { peerId });
-    return this.streams.request(connection, bytes, limits);
+    const response = await this.streams.request(connection, bytes, limits);
+    noteChange();
+    return response;
   }
 }

@@ -62,13 +62,18 @@ export function xorBytes(whole: Uint8Array, half: Uint8Array): Uint8Array {
   return whole.map((byte, at) => byte ^ (half[at] ?? 0));
 }
 
+/** Returns the folder of the invitations that this gateway has created. */
+export function invitationFolder(dataDirectory: string): string {
+  return foundingPath(dataDirectory, DIRECTORY);
+}
+
 /**
  * Returns the names of the invitation files. Each file is written only once, so unchanged names mean
  * unchanged contents.
  */
 export async function invitationFileNames(dataDirectory: string): Promise<readonly string[]> {
-  const directory = foundingPath(dataDirectory, DIRECTORY);
-  // The agent calls this every second. A synchronous call avoids waking a worker thread, and most gateways do
+  const directory = invitationFolder(dataDirectory);
+  // The agent calls this often. A synchronous call avoids waking a worker thread, and most gateways do
   // not have this directory.
   try {
     return existsSync(directory) ? readdirSync(directory) : [];

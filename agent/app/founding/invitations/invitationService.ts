@@ -5,7 +5,7 @@
 
 import type { ChangesView } from "../../../api/changes.ts";
 import type { JoiningView } from "../../../api/joining.ts";
-import { onTick } from "../../../base/ticks.ts";
+import { onChangeTick, onTick } from "../../../base/ticks.ts";
 import { Turns } from "../../../base/turns.ts";
 import { genesisFor } from "../../../config/stored/newGenesis.ts";
 import { equalBytes } from "../../../core/bytes.ts";
@@ -123,7 +123,10 @@ export class InvitationService {
         logger.error("invitation.look-failed", error);
         pauseMs = RETRY_MS;
       });
-    if (!this.#isStopped) this.#cancel = onTick(clock, pauseMs, () => void this.#wake());
+    // An open invitation expires at a set time, and a retry after an error must keep its pause.
+    const isOpen = this.#kept.some(({ half }) => half !== null);
+    const schedule = isOpen || pauseMs === RETRY_MS ? onTick : onChangeTick;
+    if (!this.#isStopped) this.#cancel = schedule(clock, pauseMs, () => void this.#wake());
   }
 
   async #check(): Promise<void> {

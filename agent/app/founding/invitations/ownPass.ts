@@ -3,7 +3,7 @@
  *
  * @source docs/reference/protocol/invitations.md, "A member's pass"
  */
-import { onTick } from "../../../base/ticks.ts";
+import { onChangeTick, onTick } from "../../../base/ticks.ts";
 import { decode } from "../../../core/codec.ts";
 import { chainIdOf, type GenesisBody } from "../../../core/membership/genesis.ts";
 import { cborPass, isPassOf, MAX_PASS_BYTES, type Pass, passDecoder } from "../../../core/membership/pass.ts";
@@ -86,7 +86,7 @@ export class OwnPass {
     const hasRelays = (transport.relays?.() ?? []).length > 0;
     if (this.#isStopped || (this.#pass !== null && !hasRelays)) return;
 
-    this.#cancel = onTick(clock, CHECK_MS, () => {
+    this.#cancel = (hasRelays ? onTick : onChangeTick)(clock, CHECK_MS, () => {
       this.#checked = (this.#pass === null ? this.#fetch() : this.#present(this.#pass))
         .catch((error: unknown) => logger.error("pass.check-failed", error))
         .then(() => this.#schedule());

@@ -9,6 +9,7 @@ import { transportKey } from "../../../../agent/adapters/transport/peerId.ts";
 import { refusalCounter, refusalRegister } from "../../../../agent/adapters/transport/refusals.ts";
 import { rosterMembers } from "../../../../agent/adapters/transport/roster.ts";
 import { FakeClock } from "../../../support/fakes/fakeClock.ts";
+import { withIdleProcess } from "../../../support/fakes/idleProcess.ts";
 
 function loneNode(clock: FakeClock) {
   const { peerIds: roster, hosts } = rosterMembers();
@@ -53,5 +54,38 @@ test("runs with the decay of scores once a second on the node's clock alone, unt
   }
   assert.is(clock.pendingCount(), 0);
 });
+
+test("pauses in an idle process, and resumes with a frame and for a back-off", () =>
+  withIdleProcess(async (clock) => {
+    const node = await loneNode(clock);
+    const router = routerOf(node.services.gossip);
+    let beats = 0;
+    node.services.gossip.addEventListener("gossipsub:heartbeat", () => {
+      beats += 1;
+    });
+    const beatsIn = async (durationMs: number) => {
+      beats = 0;
+      await clock.advance(durationMs);
+      return beats;
+    };
+    const frame = { subscriptions: [], messages: [] };
+
+    await node.start();
+    try {
+      for (const change of [
+        () => router.handleReceivedRpc(node.peerId, frame),
+        () => router.sendRpcInBatch(new Set(), frame),
+      ]) {
+        await beatsIn(40_000);
+        assert.is(await beatsIn(60_000), 2);
+        await change();
+        assert.is(await beatsIn(5_000), 5);
+      }
+      (router.backoff as Map<string, unknown>).set("votes", new Map([["peer", Number.POSITIVE_INFINITY]]));
+      assert.is(await beatsIn(120_000), 120);
+    } finally {
+      await node.stop();
+    }
+  }));
 
 test.run();

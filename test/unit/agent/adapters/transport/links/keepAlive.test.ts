@@ -4,12 +4,13 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { keepAlive } from "../../../../../../agent/adapters/transport/links/keepAlive.ts";
 import { silenceOf } from "../../../../../../agent/adapters/transport/links/maintainConnections.ts";
+import { isIdle } from "../../../../../../agent/base/ticks.ts";
 import { FakeClock } from "../../../../../support/fakes/fakeClock.ts";
+import { withIdleProcess } from "../../../../../support/fakes/idleProcess.ts";
 
 const test = suite("keep-alive");
 
-function scene(direction: "inbound" | "outbound", socket?: Duplex, links = 3) {
-  const clock = new FakeClock();
+function scene(direction: "inbound" | "outbound", socket?: Duplex, links = 3, clock = new FakeClock()) {
   const pings: number[] = [];
   let isThere = true;
   let close = () => {};
@@ -85,20 +86,41 @@ test("ends the connection ten seconds after a ping that nobody answers", async (
 
 test("an active peer is pinged only after its last message, unless it stops reading", async () => {
   for (const [waitingBytes, firstPingAtMs] of [
-    [0, 80_000],
+    [0, 50_000],
     [100_000, 20_000],
   ] as const) {
     const socket = new Duplex({ read: () => {}, write: () => {} });
     socket.write(new Uint8Array(waitingBytes));
     const { clock, pings } = scene("outbound", socket);
     for (let word = 0; word < 4; word += 1) {
-      await clock.advance(15_000);
+      await clock.advance(9_000);
       socket.emit("data", Uint8Array.of(word));
     }
     await clock.advance(30_000);
     assert.is(pings[0], firstPingAtMs);
   }
 });
+
+test("links that were opened at different times ping at the same moments, and none waits longer than 20 s", async () => {
+  const clock = new FakeClock();
+  const links = [];
+  for (const pauseMs of [1_234, 3_000, 4_321]) {
+    await clock.advance(pauseMs);
+    links.push(scene("outbound", undefined, 3, clock));
+  }
+  await clock.advance(40_000);
+  for (const { pings } of links) assert.equal(pings, [20_000, 40_000]);
+});
+
+test("an answered ping leaves the process idle, and an overdue one does not", () =>
+  withIdleProcess(async (clock) => {
+    const { leave } = scene("outbound", undefined, 3, clock);
+    await clock.advance(25_000);
+    assert.ok(isIdle());
+    leave();
+    await clock.advance(18_000);
+    assert.not.ok(isIdle());
+  }));
 
 test("leaves a closed connection alone", async () => {
   const { clock, pings, aborted, close } = scene("outbound");
