@@ -33,6 +33,8 @@ export type Household = {
   /** Its data directory, with the configuration file. */
   readonly directory: string;
   readonly intervalMs: number;
+  /** False for a release whose web UI has only plain HTTP. */
+  readonly hasHttps: boolean;
   /** The name of the flexible device. On a site it is named after its flat. */
   readonly device: string;
   /** Wraps a command so that it runs in the gateway's network. */
@@ -86,7 +88,7 @@ export async function withHomeGateway<Result>(
 }
 
 async function startAll(
-  { inside, intervalMs, device }: Household,
+  { inside, intervalMs, device, hasHttps }: Household,
   key: string,
   start: (unit: Unit, ...flags: readonly string[]) => EdsoProcess,
   children: ChildProcess[],
@@ -97,13 +99,15 @@ async function startAll(
   const messages = await started(inside(broker), "Received PUBLISH", children);
   await page.logged("page.listening", 1, START_LIMIT_MS);
   const plan = {
-    origin: `http://127.0.0.1:${PORTS.page}`,
+    origin: `${hasHttps ? "https" : "http"}://127.0.0.1:${PORTS.page}`,
     key,
     intervalMs,
     notifyPort: PORTS.notify,
     device,
   };
-  const events = await started(inside([process.execPath, DEVICES, JSON.stringify(plan)]), "event", children);
+  // The phone accepts the gateway's own certificate, as its user does at the browser's warning.
+  const phone = ["env", "NODE_TLS_REJECT_UNAUTHORIZED=0", process.execPath, "--no-warnings"];
+  const events = await started(inside([...phone, DEVICES, JSON.stringify(plan)]), "event", children);
   const received = () => {
     assertRunning(children);
     return [events.count(), messages.count()];

@@ -1,5 +1,6 @@
 /** Sets up the two households of the `home-` targets: a home in a street of four, and a site. */
 
+import { existsSync } from "node:fs";
 import { appendFile } from "node:fs/promises";
 import { join } from "node:path";
 import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
@@ -33,7 +34,13 @@ export function withStreetHome<Result>(
   const plan = { gateways, intervalSeconds: intervalMs / 1000, mode: "grid-tied", isShowcase: true } as const;
   return withStreet(run, { ...plan, settings, hasBegun: true }, async ({ gateways: [first], inside }) => {
     await first!.stop(STOP_MS);
-    return use({ directory: first!.place.directory, intervalMs, device: "heater", inside });
+    return use({
+      directory: first!.place.directory,
+      intervalMs,
+      device: "heater",
+      inside,
+      hasHttps: hasHttps(run.program),
+    });
   });
 }
 
@@ -65,9 +72,13 @@ export function withSiteHome<Result>(
     try {
       await appendFile(join(directory, CONFIG_FILE_NAME), `surplus: ${JSON.stringify(SURPLUS)}\n`);
       const inside = (command: readonly string[]) => network.inside(command);
-      return await use({ directory, intervalMs, device: flatName(1), inside });
+      return await use({ directory, intervalMs, device: flatName(1), inside, hasHttps: hasHttps(program) });
     } finally {
       await Promise.allSettled([...lines.map((line) => line.stop()), network.close()]);
     }
   });
+}
+
+function hasHttps(program: string): boolean {
+  return existsSync(join(program, "../../agent/web/https"));
 }
