@@ -5,7 +5,7 @@
  * @source docs/reference/protocol/automatic-connections.md
  */
 import type { Connection, Libp2p } from "@libp2p/interface";
-import { onTick } from "../../../base/ticks.ts";
+import { onChangeTick, onTick } from "../../../base/ticks.ts";
 import type { AddressStore } from "../../../ports/addressStore.ts";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
@@ -243,7 +243,8 @@ export class AutoConnector {
       return void this.#start();
     }
 
-    this.#cancelCheck = onTick(clock, CHECK_MS, () => void this.#check(dht));
+    const schedule = this.#state === "unused" ? onChangeTick : onTick;
+    this.#cancelCheck = schedule(clock, CHECK_MS, () => void this.#check(dht));
   }
 
   #noteProbe(dht: DhtNode, publicHost: string | null): void {

@@ -5,7 +5,7 @@
  * @source docs/reference/protocol/automatic-connections.md, "When a gateway listens and dials"
  */
 import type { Libp2p } from "@libp2p/interface";
-import { onTick } from "../../../base/ticks.ts";
+import { onChangeTick, onTick } from "../../../base/ticks.ts";
 import { listenerSecretOf, pairSecretOf } from "../../../core/membership/meetingSecrets.ts";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
@@ -61,7 +61,7 @@ type Missing = {
   pairSecret?: Uint8Array | null;
 };
 
-/** Checks the links once a second. */
+/** Checks the links once a second while a neighbour is missing, and otherwise after a change. */
 export class MeetingKeeper {
   readonly #options: MeetingKeeperOptions;
   readonly #selfPeerId: string;
@@ -82,7 +82,8 @@ export class MeetingKeeper {
     this.#noteLinks();
     this.#listen();
     this.#dialDue();
-    this.#cancel = onTick(this.#options.clock, CHECK_MS, () => this.start());
+    const schedule = this.#missing.size === 0 ? onChangeTick : onTick;
+    this.#cancel = schedule(this.#options.clock, CHECK_MS, () => this.start());
   }
 
   /** Stops listening and dialling. Existing connections stay open. */
