@@ -32,9 +32,16 @@ import type { TreasurerApi } from "./treasurer.ts";
 import type { UploadConsentApi } from "./uploadNotices.ts";
 import type { VotesApi } from "./votes.ts";
 
+/** Two texts that change with what a dashboard shows: one with each sample of the meters, and one with the rest. */
+export type StatusDigest = { readonly samples: string; readonly rest: string };
+
 /** Everything that the local API needs from the agent. */
 export interface AgentView {
   status(): Promise<StatusView>;
+  /** Tells cheaply whether a dashboard needs a new status, unless only a fault has changed. */
+  statusDigest(): Promise<StatusDigest>;
+  /** Returns the part of the status that a new sample changes. */
+  meterStatus(): Pick<StatusView, "now" | "meters">;
   /** Returns the intervals that the block settled, in order, or null if there is no such block. */
   intervals(height: Height): Promise<readonly IntervalView[] | null>;
   block(height: Height): Promise<StoredBlock | null>;

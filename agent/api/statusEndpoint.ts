@@ -5,5 +5,7 @@
 
 /** The path of the status endpoint. */
 export const STATUS_PATH = "/api/v1/status";
+/** The path at which the web UI follows the status. Only the socket serves it. */
+export const STATUS_STREAM_PATH = "/api/v1/status/stream";
 /** The value of the `schema` field in the response. */
 export const STATUS_SCHEMA = "edso.status/1";

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import manifest from "../../package.json" with { type: "json" };
 import { agentClient } from "../adapters/http/client.ts";
 import { networkApi } from "../adapters/http/networkApi.ts";
+import { followStatus } from "../adapters/http/statusStream.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { currentGridAdmin } from "../app/founding/gridAdminSuccession.ts";
 import { genesisPath } from "../app/founding/ownGateway.ts";
@@ -48,6 +49,7 @@ export function openHousehold(dataDirectory: string, configFile: string | null):
     bills: async (keys) =>
       (await import("../web/bills/readOwnBills.ts")).readListedBills(dataDirectory, keys),
     agent: { ...agent, status, differences: differenceFiles(dataDirectory) },
+    followStatus: (signal) => followStatus(socketPath(), signal),
     files: new OwnerFiles(dataDirectory, randomBytes),
     street: async () => {
       street = await readOwnStreet({ ...places(), dataDirectory }, nodeVerifier().verify);

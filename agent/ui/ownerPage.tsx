@@ -7,13 +7,18 @@ import { Frame } from "./frame/frame.tsx";
 import { ownerPlace } from "./frame/ownerTabs.ts";
 import { refreshOwner, right, owner as session } from "./frame/session.ts";
 import { type Answer, act, askOwnerState, encryptForGateway } from "./gateway.ts";
+import { isLost, lastEvent } from "./home/live.ts";
 import { Title } from "./pageParts.tsx";
 import { faultOf, type GatewayFault, throwUnreachable } from "./refusals.ts";
 import { BUSY_TEXT, Notice } from "./shared/form.tsx";
 import { usePolling } from "./shared/polling.ts";
 import { createQuery } from "./shared/query.ts";
 import { useTitle } from "./shared/route.ts";
+import { isReadDue, type PageMoment } from "./shared/unattended.ts";
 import { SignIn } from "./signIn/signIn.tsx";
+
+/** The events that show that somebody is using the page. */
+const INPUTS = ["pointermove", "pointerdown", "keydown", "wheel", "hashchange", "visibilitychange"];
 
 /** What the content of a page receives. */
 export type PageData<Value> = {
@@ -35,6 +40,13 @@ type Props<Value> = {
   read(): Promise<Answer<Value>>;
   children(page: PageData<Value>): VNode;
 };
+
+let lastInputAtMs = performance.now();
+for (const name of INPUTS)
+  globalThis.addEventListener?.(name, () => (lastInputAtMs = performance.now()), {
+    capture: true,
+    passive: true,
+  });
 
 /** The content is removed when the session ends, and with it any secret that was typed into it. */
 export function OwnerPage<Value>(props: Props<Value>): VNode {
@@ -71,7 +83,14 @@ function Content<Value>({ texts, pauseMs, read, children }: Props<Value>): VNode
     sending.current -= 1;
     return { fault, value: query.value };
   };
-  usePolling(() => sending.current === 0 && reload(), pauseMs);
+  const lastRead = useRef<PageMoment | null>(null);
+  usePolling(async () => {
+    const event = isLost.value ? undefined : lastEvent.value;
+    const now = { atMs: performance.now(), reported: event ? [event.home, event.health] : null };
+    if (sending.current > 0 || !isReadDue(now, lastRead.current, lastInputAtMs)) return;
+    await reload();
+    lastRead.current = query.failure ? null : now;
+  }, pauseMs);
   const { value, failure } = query;
   const problem = failure && faultOf(failure)?.text;
   return (

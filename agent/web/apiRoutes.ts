@@ -1,30 +1,23 @@
-/** Serves the local API on the web UI's port, with access control, and the stream of live events. */
+/** Serves the local API on the web UI's port, with access control. */
 
-import type { ServerResponse } from "node:http";
 import type { Context, Hono, MiddlewareHandler } from "hono";
-import { streamSSE } from "hono/streaming";
 import type { StreetView } from "../api/household/accounts.ts";
 import { HOUSEHOLD_ENDPOINTS, HOUSEHOLD_EVENTS, OPEN_API_PATH } from "../api/household/endpoints.ts";
 import type { NowView } from "../api/household/now.ts";
-import { onTick } from "../base/ticks.ts";
-import { after, monotonicMs } from "../base/timers.ts";
 import { MAX_TRANSACTION_BYTES } from "../core/ledger/state/transaction.ts";
 import { checkMoves } from "./access/movesCheck.ts";
 import { visitorOf } from "./access/visitors.ts";
 import { type Audience, audienceOf } from "./apiAudiences.ts";
 import { addressOf, bearerKey, isFromOwnPage } from "./clients.ts";
 import { answerDevice } from "./deviceKeyRoutes.ts";
+import { streamEvents } from "./eventStream.ts";
 import { limitBody, refuse } from "./guards.ts";
 import { nowForGuests } from "./live/nowForGuests.ts";
 import type { Visitor } from "./owner/owner.ts";
 import { codeOf } from "./pageError.ts";
 import type { PageParts } from "./pageParts.ts";
 
-const EVENT_EVERY_MS = 1_000;
-
 const FOR_LIGHT_NODES = /^\/api\/v1\/(headers|trail|pointers)\/\d+$/;
-/** The maximum number of event streams in total and per device, so that one device cannot use them all. */
-export const MAX_EVENT_STREAMS = { all: 200, each: 128 } as const;
 
 /**
  * Registers the API, metrics and health routes. Only the health checks and the OpenAPI document are public.
@@ -34,7 +27,9 @@ export function serveApi(app: Hono, parts: PageParts): void {
   app.on("GET", ["/healthz", "/readyz", OPEN_API_PATH], answer);
   app.get("/metrics", allowed(parts), answer);
   app.use("/api/*", allowed(parts), limitBody(MAX_TRANSACTION_BYTES));
-  app.get(HOUSEHOLD_EVENTS.path, (context) => events(context, parts));
+  app.get(HOUSEHOLD_EVENTS.path, (context) =>
+    streamEvents(context, parts, () => streamedNow(context, parts)),
+  );
   app.all("/api/*", answer);
 }
 
@@ -109,12 +104,23 @@ async function ownTrades(context: Context, { modules: { household } }: PageParts
   } satisfies StreetView);
 }
 
-/** Returns the present state. On a site, the devices belong to flats, which only the owner and a street's key see. */
 async function nowFor(visitor: Visitor, { modules: { household } }: PageParts): Promise<NowView> {
-  const whole = await household.now();
-  const now = visitor.as === "anybody" ? nowForGuests(whole) : whole;
-  const seesFlats = visitor.as === "owner" || visitor.scope === "street";
-  if (now.home === null || seesFlats || !(await household.hasFlats().catch(() => true))) return now;
+  const now = limitedFor(visitor, await household.now());
+  if (now.home === null || seesFlats(visitor)) return now;
+  return (await household.hasFlats().catch(() => true)) ? withoutFlats(now) : now;
+}
+
+function limitedFor(visitor: Visitor, now: NowView): NowView {
+  return visitor.as === "anybody" ? nowForGuests(now) : now;
+}
+
+function seesFlats(visitor: Visitor): boolean {
+  return visitor.as === "owner" || visitor.scope === "street";
+}
+
+/** Removes what tells about the flats of a site, such as their devices. */
+function withoutFlats(now: NowView): NowView {
+  if (now.home === null) return now;
 
   const { surplus: _surplus, boostRelay: _boostRelay, uploads: _uploads, ...home } = now.home;
   // This note would tell that a flat is empty.
@@ -141,44 +147,10 @@ async function notedVisitor(context: Context, parts: PageParts): Promise<Visitor
   return visitor;
 }
 
-/**
- * Streams live events until the client disconnects or loses its access. Each event is built only after the
- * previous one was sent, so events do not queue up for a slow client.
- */
-function events(context: Context, parts: PageParts): Response {
-  const { eventClients } = parts;
-  const { outgoing } = context.env;
-  const address = addressOf(context);
-  if (context.req.method === "HEAD" || outgoing.destroyed) return context.body(null);
-  const own = eventClients.filter((one) => one === address).length;
-  if (eventClients.length >= MAX_EVENT_STREAMS.all || own >= MAX_EVENT_STREAMS.each)
-    return refuse(context, 503, "PAGE_BUSY");
-  eventClients.push(address);
-  outgoing.once("close", () => eventClients.splice(eventClients.indexOf(address), 1));
-  // Without this header, nginx holds events back until its buffer is full.
-  context.header("x-accel-buffering", "no");
-  return streamSSE(context, async (stream) => {
-    while (!outgoing.destroyed) {
-      const visitor = await notedVisitor(context, parts);
-      if (visitor === null) return;
-      await stream.writeSSE({ data: JSON.stringify(await nowFor(visitor, parts)) });
-      await nextEvent(outgoing);
-    }
-  });
-}
-
-/**
- * Waits for the next tick. All clients share the same tick, so that one request to the agent serves them all.
- */
-function nextEvent(outgoing: ServerResponse): Promise<void> {
-  if (outgoing.destroyed) return Promise.resolve();
-  return new Promise((resolve) => {
-    const end = () => {
-      cancel();
-      outgoing.off("close", end);
-      resolve();
-    };
-    const cancel = onTick({ after, monotonicMs }, EVENT_EVERY_MS, end);
-    outgoing.once("close", end);
-  });
+/** Returns what the client of an event stream may see now, or null if it has lost its access. */
+async function streamedNow(context: Context, parts: PageParts): Promise<NowView | null> {
+  const { now, hasFlats } = await parts.modules.household.live.latest();
+  const visitor = await notedVisitor(context, parts);
+  if (visitor === null) return null;
+  return limitedFor(visitor, hasFlats && !seesFlats(visitor) ? withoutFlats(now) : now);
 }

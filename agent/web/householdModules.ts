@@ -5,10 +5,10 @@ import type { HouseholdApi } from "../api/household/endpoints.ts";
 import { LedgerQueries, type LedgerQueriesModules } from "../app/statements/ledgerQueries.ts";
 import type { LedgerApi } from "../app/statements/ownLedger.ts";
 import type { OwnerFiles } from "../config/stored/ownerFiles.ts";
-import { isSiteAccount } from "../core/market/siteAccount.ts";
 import type { TotalsFiles } from "../history/totals/totalsFiles.ts";
 import { LiveStatus, type LiveStatusModules } from "./live/liveStatus.ts";
 import { ratesOf } from "./live/rates.ts";
+import { hasFlats } from "./live/terms.ts";
 
 /** One answer about flats serves all visitors for this long. A new flat has no readings until several blocks later. */
 const FRESH_MS = 1_000;
@@ -20,6 +20,7 @@ export type HouseholdModules = Pick<HouseholdApi, "now" | "prices" | "forecast">
   readonly files: OwnerFiles;
   isInStreet(): boolean;
   hasFlats(): Promise<boolean>;
+  readonly live: Pick<LiveStatus, "follow" | "latest">;
   paymentsSinceBill: LedgerQueries["paymentsSinceBill"];
   /** Handles an API request that has passed access control. */
   api(request: Request): Promise<Response>;
@@ -52,11 +53,11 @@ export function householdModules(dependencies: HouseholdDependencies): Household
     lines: (period) => queries.lines(period),
     proof: (ref) => queries.proof(ref),
   });
-  const hasFlats = flatsCheck(dependencies.agent);
   return {
     files,
     isInStreet,
-    hasFlats,
+    hasFlats: flatsCheck(dependencies.agent),
+    live: liveStatus,
     paymentsSinceBill: () => queries.paymentsSinceBill(),
     now,
     prices,
@@ -67,14 +68,11 @@ export function householdModules(dependencies: HouseholdDependencies): Household
 }
 
 /**
- * Returns a check whether the ledger holds the readings or accounts of flats, or has held them. It rejects with an
- * `ApiError` while the agent does not respond.
+ * Returns a check whether the ledger has flats. It rejects with an `ApiError` while the agent does not respond.
  */
 function flatsCheck(agent: Pick<LocalApi, "tariff" | "accounts">): () => Promise<boolean> {
   let last: { readonly atMs: number; readonly answer: Promise<boolean> } | null = null;
-  const ask = async () =>
-    (await agent.tariff()).isSite ||
-    (await agent.accounts()).accounts.some(({ account }) => isSiteAccount(account));
+  const ask = async () => hasFlats({ tariff: await agent.tariff(), accounts: await agent.accounts() });
   return () => {
     if (last === null || performance.now() - last.atMs > FRESH_MS)
       last = { atMs: performance.now(), answer: ask() };

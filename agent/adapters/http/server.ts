@@ -1,10 +1,11 @@
 /** The local API of a running agent: HTTP over a Unix socket that only the agent's user can open. */
-
-import { createServer, type RequestListener, type Server } from "node:http";
+import { createServer, type RequestListener, type Server, type ServerResponse } from "node:http";
 import type { AgentView } from "../../api/agentView.ts";
 import type { JoiningView } from "../../api/joining.ts";
 import type { ProbeView } from "../../api/selftest.ts";
+import { STATUS_STREAM_PATH } from "../../api/statusEndpoint.ts";
 import { noteChange } from "../../base/ticks.ts";
+import { after, monotonicMs } from "../../base/timers.ts";
 import type { LineLender } from "../../ports/commissioning.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Expose } from "../../ports/metrics.ts";
@@ -41,11 +42,12 @@ export type ApiServerModules = {
   readonly logger: Logger;
 };
 
-/** Owns the socket, its connections and the commit streams. */
+/** Owns the socket, its connections and the streams. */
 export class ApiServer {
   readonly #socketPath: string;
   readonly #feed: CommitFeed;
   readonly #server: Server;
+  readonly #statusStreams = new Set<ServerResponse>();
 
   constructor(options: ApiServerOptions, served: ApiServerModules) {
     this.#socketPath = options.socketPath;
@@ -57,6 +59,7 @@ export class ApiServer {
     let routes: Promise<RequestListener> | undefined;
     this.#server = createServer(async (request, response) => {
       if (request.method !== "GET") response.once("close", noteChange);
+      if (request.url === STATUS_STREAM_PATH) return this.#streamStatus(served, response);
       routes ??= import("./api.ts").then(({ apiListener }) => apiListener(modules));
       const answer = await routes;
       if (!request.socket.destroyed) answer(request, response);
@@ -71,14 +74,25 @@ export class ApiServer {
     this.#feed.start();
   }
 
-  /** Ends the commit streams, briefly waits for responses in progress, and removes the socket. */
+  /** Ends the streams, briefly waits for responses in progress, and removes the socket. */
   async stop(): Promise<void> {
     this.#feed.stop();
+    for (const response of this.#statusStreams) response.destroy();
     if (!this.#server.listening) return;
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
     this.#server.closeIdleConnections();
     const limit = setTimeout(() => this.#server.closeAllConnections(), STOP_LIMIT_MS);
     await closed;
     clearTimeout(limit);
+  }
+
+  async #streamStatus({ view, logger }: ApiServerModules, response: ServerResponse): Promise<void> {
+    this.#statusStreams.add(response);
+    response.once("close", () => this.#statusStreams.delete(response));
+
+    const { streamStatus } = await import("./statusStream.ts");
+    const onError = (error: unknown) =>
+      logger.error("api.request.failed", error, { path: STATUS_STREAM_PATH });
+    if (!response.destroyed) streamStatus({ view, clock: { after, monotonicMs }, onError }, response);
   }
 }

@@ -3,7 +3,7 @@
 import { createParser, type EventSourceMessage } from "eventsource-parser";
 import { ApiError } from "./apiError.ts";
 
-/** Maximum length of an event. The agent's events have about a hundred characters. */
+/** The default for the maximum length of an event. Most of the agent's events have about a hundred characters. */
 const MAX_EVENT_CHARACTERS = 65_536;
 
 /**
@@ -11,10 +11,13 @@ const MAX_EVENT_CHARACTERS = 65_536;
  *
  * @throws ApiError `API_MALFORMED` if an event exceeds the maximum length
  */
-export async function* eventsOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<EventSourceMessage, void> {
+export async function* eventsOf(
+  chunks: AsyncIterable<Uint8Array>,
+  maxCharacters = MAX_EVENT_CHARACTERS,
+): AsyncGenerator<EventSourceMessage, void> {
   const events: EventSourceMessage[] = [];
   const parser = createParser({
-    maxBufferSize: MAX_EVENT_CHARACTERS,
+    maxBufferSize: maxCharacters,
     onEvent: (event) => events.push(event),
     onError({ type }) {
       if (type === "max-buffer-size-exceeded")

@@ -120,7 +120,7 @@ export const OPEN_API_PATH = "/api/v1/openapi.json";
 /** The endpoint for server-sent events. */
 export const HOUSEHOLD_EVENTS = {
   path: "/api/v1/household/events",
-  says: "Streams the body of /api/v1/household/now once a second. A slow client receives fewer events.",
+  says: "Streams the body of /api/v1/household/now once a second. With `?changes`, an event comes after each change and at least every 3 s, and has only the top-level fields that have changed. A slow client receives fewer events.",
 } as const;
 
 type HouseholdEndpoints = typeof HOUSEHOLD_ENDPOINTS;

@@ -46,6 +46,7 @@ import { meterViews, shownMeters } from "./meterViews.ts";
 import { moneyApi } from "./moneyView.ts";
 import { neighbourViews } from "./neighbourViews.ts";
 import { notices } from "./notices.ts";
+import { statusDigest } from "./statusDigest.ts";
 import { type StatusFacts, statusView } from "./statusView.ts";
 import { protocolVersionView } from "./streetInfoView.ts";
 import { streetRoutes, streetStatus } from "./streetStatus.ts";
@@ -100,6 +101,8 @@ export function agentView(modules: AgentViewModules): AgentView {
     uploadFiles: modules.uploads.files,
     uploadConsent: modules.streetUploads.consent,
     status: () => statusOf(modules),
+    statusDigest: () => statusDigest(modules),
+    meterStatus: () => meterStatus(modules),
     history: ledgerHistory(modules.store, modules.statements),
     block,
     blocks: (range) => reportingDamage(modules, () => blockRun(modules.store, range)),
@@ -182,6 +185,11 @@ function otherHomesOf(modules: AgentViewModules) {
     routes: streetRoutes(modules),
     homes: homeReports(modules),
   };
+}
+
+function meterStatus(modules: AgentViewModules): Pick<StatusView, "now" | "meters"> {
+  const { meters } = metersOf(modules, isLedgerCurrent(modules.ledger.state, modules.catchUp.progress()));
+  return { now: new Date(modules.clock.nowMs()).toISOString(), meters };
 }
 
 function metersOf(modules: AgentViewModules, isCurrent: boolean): Pick<StatusView, "meters" | "points"> {

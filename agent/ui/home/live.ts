@@ -10,7 +10,7 @@ import { currency, isolateName } from "../shared/format.ts";
 import { usePolling } from "../shared/polling.ts";
 import { type Street, startOf } from "./calendar.ts";
 
-/** Longer than the time for which the gateway waits for an unresponsive agent. */
+/** Longer than the gateway's longest pause between two events, and than its first wait for an unresponsive agent. */
 const LOST_AFTER_MS = 8_000;
 
 const RETRY_MS = 3_000;
@@ -85,12 +85,13 @@ export function followEvents(): () => void {
     close();
     if (document.hidden) return;
     timer = setTimeout(lose, LOST_AFTER_MS);
-    events = new EventSource(`${HOUSEHOLD_API}/events`);
+    events = new EventSource(`${HOUSEHOLD_API}/events?changes`);
     events.onerror = lose;
     events.onmessage = ({ data }) => {
       clearTimeout(timer);
       timer = setTimeout(lose, LOST_AFTER_MS);
-      receive(JSON.parse(data));
+      // The first event of a stream has every field, and the later ones have those that have changed.
+      receive({ ...last.value?.now, ...JSON.parse(data) });
     };
   };
   document.addEventListener("visibilitychange", open);

@@ -8,7 +8,7 @@ import { isHomeFault } from "../../core/homeFaults.ts";
 
 const ORDER = ["bad", "unusual", "well"] as const;
 const STATES = { error: "bad", warning: "unusual", info: "well" } as const;
-/** The limit for each code. A site can have hundreds of silent meters, and every browser gets this list once a second. */
+/** The limit for each code. A site can have hundreds of silent meters, and an event stream can send this list every second. */
 const MAX_CAUSES = 20;
 
 /**

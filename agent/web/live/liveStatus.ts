@@ -1,7 +1,8 @@
 /**
- * Polls the agent's status once for all clients, and keeps the last status in case the agent stops
- * responding.
+ * Gets the agent's status once for all clients, and keeps the last one in case the agent stops responding. A single
+ * request asks the agent. While an event stream is open, the agent sends its changes by itself.
  */
+import { setTimeout as sleep } from "node:timers/promises";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { DayPricesView, HomeView, NowView, PowerView } from "../../api/household/now.ts";
 import type { StatusView } from "../../api/status.ts";
@@ -10,13 +11,17 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { codeOf } from "../pageError.ts";
 import { finding, healthOf } from "./health.ts";
 import { powerOf } from "./power.ts";
-import { type Money, termsOf } from "./terms.ts";
+import { hasFlats, type Money, termsOf } from "./terms.ts";
 
 /** How long a status is reused before the agent is polled again. */
 const FRESH_MS = 500;
+/** How often the agent is polled for an event stream while it sends no changes. */
+const POLL_MS = 1_000;
 
 export type LiveStatusModules = {
   readonly agent: Pick<LocalApi, "status" | "policies" | "tariff" | "accounts">;
+  /** Yields each new status, and null while it is unchanged. It ends or throws when the agent stops doing so. */
+  followStatus(signal: AbortSignal): AsyncIterable<StatusView | null>;
   readonly nowMs: () => number;
   /**
    * Loads the street's ledger context.
@@ -38,6 +43,10 @@ export class LiveStatus {
   #failure: unknown = null;
   #asking: Promise<void> = Promise.resolve();
   #freshUntilMs = 0;
+  readonly #followers = new Set<() => void>();
+  #following: { readonly stopping: AbortController; readonly begun: Promise<void> } | null = null;
+  /** True while the agent sends its changes, so that the last status is current however old it is. */
+  #isConfirmed = false;
 
   constructor(modules: LiveStatusModules) {
     this.#modules = modules;
@@ -45,10 +54,38 @@ export class LiveStatus {
 
   async now(): Promise<NowView> {
     await this.#refresh();
+    return this.#view();
+  }
+
+  /** Keeps {@link latest} current, and calls back after each change. Returns the function that ends this. */
+  follow(onChange: () => void): () => void {
+    this.#followers.add(onChange);
+    if (this.#following === null) {
+      const stopping = new AbortController();
+      const begun = this.#refresh();
+      this.#following = { stopping, begun };
+      void begun.then(() => this.#follow(stopping.signal));
+    }
+
+    return () => {
+      this.#followers.delete(onChange);
+      if (this.#followers.size > 0) return;
+      this.#following?.stopping.abort();
+      this.#following = null;
+    };
+  }
+
+  /** Returns the view for a follower without asking the agent, and whether the ledger had flats at that block. */
+  async latest(): Promise<{ readonly now: NowView; readonly hasFlats: boolean }> {
+    await this.#following?.begun;
+    return { now: this.#view(), hasFlats: this.#heard === null || hasFlats(this.#heard.money) };
+  }
+
+  #view(): NowView {
     const heard = this.#heard;
     const genesis = this.#context?.genesis;
     const silence = () => finding("agent", "bad", [codeOf(this.#failure)], heard?.status.now);
-    const home = heard && homeOf(heard);
+    const home = heard && homeOf(heard, this.#isConfirmed ? 0 : secondsSince(heard.atMs));
     const displayName = heard?.status.streetName;
     return {
       schema: "edso.household-now/1",
@@ -111,10 +148,40 @@ export class LiveStatus {
     return this.#asking;
   }
 
+  async #follow(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      // Why the stream has ended does not matter, because the next request finds out whether the agent has failed.
+      if (this.#failure === null) await this.#takeChanges(signal).catch(() => {});
+      this.#isConfirmed = false;
+      if (signal.aborted) return;
+
+      await this.#refresh();
+      this.#announce();
+      await sleep(POLL_MS, null, { signal }).catch(() => {});
+    }
+  }
+
+  async #takeChanges(signal: AbortSignal): Promise<void> {
+    for await (const status of this.#modules.followStatus(signal)) {
+      if (status !== null) await this.#take(status);
+      this.#failure = null;
+      this.#isConfirmed = true;
+      if (status !== null) this.#announce();
+    }
+  }
+
+  #announce(): void {
+    for (const onChange of this.#followers) onChange();
+  }
+
   async #ask(): Promise<void> {
     const { agent, street } = this.#modules;
     this.#context ??= await street();
-    const status = await agent.status();
+    await this.#take(await agent.status());
+  }
+
+  async #take(status: StatusView): Promise<void> {
+    const { agent, street } = this.#modules;
     const atMs = performance.now();
     const before = this.#heard;
     // An agent that was offline may have restarted with a new genesis after a recovery.
@@ -124,6 +191,9 @@ export class LiveStatus {
     const money = isSame
       ? before.money
       : { policies: await agent.policies(), tariff: await agent.tariff(), accounts: await agent.accounts() };
+
+    // A newer status may have arrived meanwhile by the other way.
+    if (atMs < (this.#heard?.atMs ?? 0)) return;
     this.#heard = { status, money, atMs };
     const power = powerOf(status.meters);
     if (power !== null) this.#power = { ...power, atMs };
@@ -140,12 +210,12 @@ function lacksPast({ ledger, room }: AgentSnapshot["status"]): boolean {
   return ledger.base > 0 && room?.statementsBytes === 0 && room.heldDays < room.keptDays;
 }
 
-function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
+function homeOf({ status, money }: AgentSnapshot, ageSeconds: number): HomeView {
   const { name, version, ledger, voters, room: freeSpace, curtailment } = status;
   return {
     name,
     version,
-    ageSeconds: secondsSince(atMs),
+    ageSeconds,
     height: ledger.height,
     keepsRecords: status.keepsRecords === true,
     lastInterval: ledger.lastInterval,

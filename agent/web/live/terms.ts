@@ -4,6 +4,7 @@ import type { HomeView } from "../../api/household/now.ts";
 import type { AccountsView, PoliciesView, PolicyView } from "../../api/money.ts";
 import type { StatusView } from "../../api/status.ts";
 import type { TariffView } from "../../api/tariff.ts";
+import { isSiteAccount } from "../../core/market/siteAccount.ts";
 import { NO_CREDIT_LIMIT } from "../../core/membership/policy.ts";
 
 /** The agent's responses that change only with a new block. */
@@ -12,6 +13,11 @@ export type Money = {
   readonly tariff: TariffView;
   readonly accounts: AccountsView;
 };
+
+/** Returns true if the ledger holds the readings or accounts of flats, or has held them. */
+export function hasFlats({ tariff, accounts }: Pick<Money, "tariff" | "accounts">): boolean {
+  return tariff.isSite || accounts.accounts.some(({ account }) => isSiteAccount(account));
+}
 
 export function termsOf(
   { name, now }: Pick<StatusView, "name" | "now">,

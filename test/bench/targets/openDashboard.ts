@@ -36,7 +36,8 @@ export async function openDashboard(
   children.push(page.child);
   await page.logged("page.listening", 1, START_LIMIT_MS);
 
-  const events = `http://127.0.0.1:${PAGE_PORT}${HOUSEHOLD_EVENTS.path}`;
+  // An earlier release ignores the query, and sends what its own dashboard gets.
+  const events = `http://127.0.0.1:${PAGE_PORT}${HOUSEHOLD_EVENTS.path}?changes`;
   await started(street.beside([process.execPath, "-e", PHONE, events]), "event", children);
   return [pidsOf(street)[0]!, page.pid];
 }

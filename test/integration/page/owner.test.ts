@@ -16,7 +16,7 @@ import {
 } from "../../../agent/config/stored/claimCodeFile.ts";
 import { MAX_KEYS, OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { MAX_TRANSACTION_BYTES } from "../../../agent/core/ledger/state/transaction.ts";
-import { MAX_EVENT_STREAMS } from "../../../agent/web/apiRoutes.ts";
+import { MAX_EVENT_STREAMS } from "../../../agent/web/eventStream.ts";
 import { MAX_REQUESTS, rateLimit } from "../../../agent/web/guards.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { edso } from "../../support/commands/cliWorld.ts";

@@ -482,6 +482,17 @@ export class FakeAgentView implements AgentView {
     return () => this.#listeners.delete(listener);
   }
 
+  async statusDigest(): ReturnType<AgentView["statusDigest"]> {
+    return { samples: JSON.stringify(this.sampled), rest: JSON.stringify(await this.status()) };
+  }
+
+  /** The meters after a sample that only the stream of the status reports. */
+  sampled: StatusView["meters"] = [];
+
+  meterStatus(): ReturnType<AgentView["meterStatus"]> {
+    return { now: statusAt(this.#head).now, meters: this.sampled };
+  }
+
   onHealthChange(): () => void {
     return () => {};
   }

@@ -6,6 +6,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { networkApi } from "../../../agent/adapters/http/networkApi.ts";
+import { followStatus } from "../../../agent/adapters/http/statusStream.ts";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { outboundHere } from "../../../agent/composition/outboundJobs.ts";
 import { ownerPages } from "../../../agent/composition/pages/ownerPages.ts";
@@ -126,6 +127,7 @@ export function householdIn(
     totals: new TotalsFiles(directory),
     bills: async (keys) => readListedBills(directory, keys),
     agent: agentClient(socket),
+    followStatus: (signal) => followStatus(socket, signal),
     files: new OwnerFiles(directory, randomBytes),
     street: () => Promise.reject(new Error("no genesis")),
     isInStreet: () => ground.street !== undefined,
