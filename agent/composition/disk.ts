@@ -76,11 +76,7 @@ export async function refuseNewerDisk(dataDirectory: string): Promise<void> {
  * Opens everything in the data directory for the agent. The store is opened first, because its lock protects
  * the whole directory. The vote journal is opened before the outbox, because it must count every start.
  */
-export async function openDisk(
-  { dataDirectory, profile, lines }: Config,
-  closers: Closers,
-  start: DiskStart,
-) {
+export async function openDisk({ dataDirectory, profile }: Config, closers: Closers, start: DiskStart) {
   const { isProved } = updateReport();
   await completeRewind(dataDirectory);
   let store = await openStore(ledgerDirectory(dataDirectory), isProved, start.progress);
@@ -92,9 +88,7 @@ export async function openDisk(
   const damagedLedgers = openDamagedLedgers(ledgerDirectory(dataDirectory), isProved);
   const released = await readLastRelease(outboxPath);
   store = await ledgerAtStart({ ...start, store, voteJournal, released, damagedLedgers });
-  // Only metering points gain from groups. The first release has none, and would take a group for damage.
-  const hasPoints = lines.some(({ meters }) => meters.some(({ point }) => point !== undefined));
-  const outbox = await openOutbox(outboxPath, { mayGroup: async () => hasPoints && isProved() });
+  const outbox = await openOutbox(outboxPath, { mayGroup: isProved });
   closers.push(() => outbox.close());
   const transactionOutbox = await openOutbox(join(dataDirectory, "transactions.journal"), TRANSACTION_OUTBOX);
   closers.push(() => transactionOutbox.close());

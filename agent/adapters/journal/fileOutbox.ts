@@ -39,7 +39,7 @@ export type OutboxOptions = {
   /** Maximum number of readings that are not yet in a block. */
   readonly maxPending?: number;
   /**
-   * Whether simultaneous appends may be written as one group, with one sync. Until the outbox is closed, a release
+   * Whether simultaneous appends, or the releases of one block, may be written as one group, with one sync. Until the outbox is closed, a release
    * that predates groups refuses the file. The default is false.
    */
   readonly mayGroup?: () => Promise<boolean>;
@@ -122,7 +122,7 @@ class FileOutbox implements Outbox {
   #keptBytes: number;
   /**
    * The newest releases, which are held back and written with the next record. Losing them is harmless, because
-   * the ledger reports them again. There are several only if the file has groups.
+   * the ledger reports them again. There are several only if groups may be written.
    */
   #unwritten: OutboxRecord[] = [];
   /** The appends at the end of the queue, which a further append can still join. */
@@ -184,8 +184,8 @@ class FileOutbox implements Outbox {
   /** Leaves a file without groups, which every release can read. */
   close(): Promise<void> {
     return this.#inTurn(async () => {
-      const [held] = this.#unwritten;
-      if (this.#hasGroups) await this.#rewrite(0).catch(() => {});
+      const [held, ...more] = this.#unwritten;
+      if (this.#hasGroups || more.length > 0) await this.#rewrite(0).catch(() => {});
       else if (held !== undefined) await this.#journal.append(encodeOutboxRecord(held)).catch(() => {});
       this.#unwritten = [];
       await this.#journal.close();
@@ -262,7 +262,7 @@ class FileOutbox implements Outbox {
     // later write, which spares the SD card.
     const record = { kind: "release", release } as const;
     const canWait =
-      this.#unwritten.length < (this.#hasGroups ? MAX_UNWRITTEN : 1) &&
+      (await this.#mayHoldBack(release)) &&
       this.#journal.isWritable &&
       this.#journal.fits(encodeOutboxRecord(record).length);
     if (canWait) this.#unwritten.push(record);
@@ -271,6 +271,16 @@ class FileOutbox implements Outbox {
     this.#keptBytes -= entryBytes(entry);
     this.#pending.delete(sequence);
     this.#lastRelease = release;
+  }
+
+  /**
+   * The releases of one block may wait together, because a block of a catch-up has up to 96 of them. Those of
+   * another block may not join them, so that the stored release is at most one block old.
+   */
+  async #mayHoldBack({ height }: Release): Promise<boolean> {
+    if (this.#unwritten.length === 0) return true;
+    if (this.#unwritten.length >= MAX_UNWRITTEN || height !== this.#lastRelease?.height) return false;
+    return this.#hasGroups || this.#options.mayGroup();
   }
 
   /** Writes the records after the releases that were held back. */

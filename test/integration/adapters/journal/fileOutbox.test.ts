@@ -191,7 +191,7 @@ test(
   withPath(async (path) => {
     const outbox = await openOutbox(path, { mayGroup });
     await Promise.all(appendAll(outbox, 1, 25));
-    for (const sequence of range(1, 24)) await outbox.release(taken(sequence));
+    for (const sequence of range(1, 24)) await outbox.release({ ...taken(24), sequence });
     await Promise.all(appendAll(outbox, 26, 25));
     assert.is((await readJournal(path, OUTBOX_JOURNAL))?.records.length, 3);
     await copyFile(path, `${path}.crashed`);
@@ -210,11 +210,36 @@ test(
 );
 
 test(
+  "the releases of a catch-up take at most one write for each block, and a crash loses only those of the last",
+  withPath(async (path) => {
+    const outbox = await openOutbox(path, { mayGroup });
+    for (const sequence of range(1, 120)) await outbox.append(reading(sequence));
+    for (const block of range(1, 3))
+      for (const sequence of range(40 * block - 39, 40)) await outbox.release({ ...taken(block), sequence });
+    assert.is((await readJournal(path, OUTBOX_JOURNAL))?.records.length, 1 + 120 + 2);
+    assert.is((await readLastRelease(path))?.height, 3);
+    await outbox.close();
+  }),
+);
+
+test(
+  "closing stores the releases of one block that were held back",
+  withPath(async (path) => {
+    const outbox = await openOutbox(path, { mayGroup });
+    for (const sequence of range(1, 3)) await outbox.append(reading(sequence));
+    for (const sequence of range(1, 3)) await outbox.release({ ...taken(1), sequence });
+    await outbox.close();
+    assert.is((await readLastRelease(path))?.sequence, 3);
+    assert.ok(await readJournal(path, WITHOUT_GROUPS));
+  }),
+);
+
+test(
   "writes no group unless it may",
   withPath(async (path) => {
     const outbox = await openOutbox(path);
     await Promise.all(appendAll(outbox, 1, 3));
-    for (const sequence of range(1, 3)) await outbox.release(taken(sequence));
+    for (const sequence of range(1, 3)) await outbox.release({ ...taken(1), sequence });
     await outbox.append(reading(4));
     assert.is((await readJournal(path, WITHOUT_GROUPS))?.records.length, 8);
     await outbox.close();
