@@ -157,6 +157,7 @@ function pieceToJoin(
  */
 export function contradicts(left: SignedReading, right: SignedReading): boolean {
   return (
+    left.reading !== right.reading &&
     left.reading.member === right.reading.member &&
     left.reading.interval === right.reading.interval &&
     !isCatchUp(left) &&

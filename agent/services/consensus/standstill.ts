@@ -97,6 +97,11 @@ export class Standstill {
     return this.#waitedUntilMs;
   }
 
+  /** True while a quorum is present and the street closes the intervals of a standstill. */
+  get isCatchingUp(): boolean {
+    return this.#checked !== null;
+  }
+
   /**
    * Begins a height.
    *

@@ -63,7 +63,10 @@ export class BacklogFetch {
 
   /** Asks each idle neighbour for its own readings, and for those of the gateways that may be behind it. */
   fetch({ lacking, neighbours, last }: Backlog): void {
-    const { ledger, peers, onFault } = this.#modules;
+    const { ledger, consensus, peers, onFault } = this.#modules;
+    // While a block is being stored, the pool has no room for the next readings. The next height asks for them.
+    if (consensus.instance.config.height <= ledger.state.height) return;
+
     const urgent = lacking.filter(({ isUrgent }) => isUrgent);
 
     for (const neighbour of neighbours) {

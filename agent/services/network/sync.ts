@@ -330,11 +330,20 @@ export class SyncService {
       onHead: (peerId, head) => {
         this.#peers.claim(peerId, head);
         this.#report.refresh();
-        if (this.#peers.aheadBy(ledger.state.height) > 0) this.kick();
+        if (this.#peers.aheadBy(ledger.state.height) > 0 && !this.#isAboutToDecide(head)) this.kick();
       },
       onRefused: (peerId, { code }) => refusals.note(code, "sync", this.#nameOf(peerId)),
       isStopped: () => this.#isStopped,
     });
+  }
+
+  /**
+   * In a catch-up, the first gateway to store a block asks the others for readings while they are still deciding it.
+   * Asking that gateway in turn would fetch the block a second time. The regular requests recover a lost vote.
+   */
+  #isAboutToDecide(head: Height): boolean {
+    const { standstill, instance } = this.#modules.consensus;
+    return standstill.isCatchingUp && head === instance.config.height && instance.bodies.size > 0;
   }
 
   #onCommit(): void {

@@ -14,6 +14,7 @@ const test = suite("a street of four after a standstill");
 const INTERVAL_MS = 30_000;
 /** Two intervals, because those are shorter than ten minutes. */
 const WAIT_MS = 60_000;
+const DISK_MS = 5;
 const NAMES = ["dep1", "dep2", "dep3", "dep4"];
 const ENERGIES = { dep1: [60, 10], dep2: [0, 20], dep3: [0, 15], dep4: [0, 10] } as const;
 
@@ -105,6 +106,38 @@ test("settles every reading in its own interval, although no pool holds them all
 
     assert.is(readingsOf(street), "4".repeat(114));
   }));
+
+test("fetches few readings twice and no block, although one gateway decides later and all disks are slow", () => {
+  const fetched = { readings: 0, blocks: 0 };
+  const count: Lie = (answer) => {
+    fetched.readings += answer.readings.length;
+    fetched.blocks += answer.blocks.length;
+    return answer;
+  };
+  const options: Partial<StreetOptions> = {
+    wrapTransport: (_, transport, street) => lyingPeer(transport, () => street.context, count),
+  };
+
+  return withStandstill(async (street) => {
+    await street.pass(110, ENERGIES);
+    Object.assign(fetched, { readings: 0, blocks: 0 });
+    for (const { power } of street.gateways) {
+      const { outbox } = power.modules;
+      const release = outbox.release.bind(outbox);
+      outbox.release = (released) =>
+        new Promise((resolve) => street.clock.after(DISK_MS, () => resolve(release(released))));
+    }
+    street.hub.delayWhere(({ to }) => (to === "dep4" ? 50 : 1));
+    street.hub.heal();
+    await street.clock.advance(INTERVAL_MS, () =>
+      NAMES.every((name) => readingsOf(street, name).length >= 113),
+    );
+
+    // Each of the four needs 110 readings of three others. The ordinary sync may race with one fetch.
+    assert.is(fetched.blocks, 0);
+    assert.ok(fetched.readings <= 1.25 * 4 * 3 * 110, `${fetched.readings} readings`);
+  }, options);
+});
 
 test("waits for a home that returns later, names it, and recalls no DSO for waiting", () =>
   withStandstill(async (street) => {

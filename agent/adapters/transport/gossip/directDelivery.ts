@@ -24,6 +24,14 @@ export const MAX_DIRECT_BYTES = 1024 * 1024;
  */
 const OFFERED_NEIGHBOURS = 3;
 
+/** In a small street, only the blocks of a catch-up or of a site reach this size. */
+const LARGE_MESSAGE_BYTES = 16 * 1024;
+/**
+ * A large message is forwarded after this time. Meanwhile, the neighbours that got it from its author say so with
+ * gossipsub's IDONTWANT, which would otherwise cross with the forwarded copy.
+ */
+const LARGE_MESSAGE_DELAY_MS = 250;
+
 /** Options of {@link DirectDelivery}. */
 export type DirectDeliveryOptions = {
   readonly selfPeerId: string;
@@ -77,7 +85,12 @@ export class DirectDelivery {
     router.forwardMessage = (id, message, from, except) => {
       const isRecipient = this.#deliveries.get(message)?.isRecipient;
       const spared = isRecipient && { has: (peerId: string) => isRecipient(peerId) && isOnLan(peerId) };
-      forwardMessage.call(router, id, message, from, spared ?? except);
+      const forward = () => forwardMessage.call(router, id, message, from, spared ?? except);
+
+      // Without flooding, a block takes several hops through the mesh, and their delays would add up.
+      const isLarge = (message.data?.length ?? 0) >= LARGE_MESSAGE_BYTES;
+      if (isLarge && router.opts.floodPublish) setTimeout(forward, LARGE_MESSAGE_DELAY_MS).unref();
+      else forward();
     };
 
     // Offers go to those that the note does not list. A few listed neighbours get one offer too, in case their copy

@@ -12,7 +12,10 @@ import type { PeerId } from "@libp2p/interface";
 /** The gossipsub internals that are used for routing. */
 export type GossipRouter = {
   /** gossipsub reads the options again at each heartbeat. */
-  readonly opts: { readonly scoreThresholds: { readonly gossipThreshold: number } };
+  readonly opts: {
+    readonly floodPublish: boolean;
+    readonly scoreThresholds: { readonly gossipThreshold: number };
+  };
   readonly peers: ReadonlyMap<string, PeerId>;
   /** The subscribers of each topic. */
   readonly topics: ReadonlyMap<string, ReadonlySet<string>>;

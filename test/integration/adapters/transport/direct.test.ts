@@ -130,6 +130,14 @@ test("a gateway without a link to the author gets the message from a neighbour w
     assert.equal(sendersOf("first"), ["b"]);
   }));
 
+test("a large message still reaches a gateway without a link to the author", () =>
+  inScene(ALL_LINKS.slice(1), async ({ publish, sendersOf, plain }) => {
+    const large = "x".repeat(20_000);
+    await publish("a", large);
+    await until("it is taken", () => plain.received.length === 1);
+    assert.equal(sendersOf(large), ["b"]);
+  }));
+
 test("a gateway that a faulty author claims to have reached is offered the message, if it was accepted", () =>
   inScene(ALL_LINKS, async ({ lie, heard, arrived, street }) => {
     lie("reject this", "ignore this", "x".repeat(64 * 1024 + 1), "for a alone", "for a alone");

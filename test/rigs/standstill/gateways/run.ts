@@ -10,7 +10,7 @@ import { type CatchUp, type CatchUpPlan, catchUp } from "./catchUp.ts";
 /** The memory that the rig `small-computer` gives edso. */
 const LIMIT_MIB = 326;
 /** A gateway may need this many times the CPU time of validating the blocks. */
-const CPU_FACTOR = 3;
+const CPU_FACTOR = 2.5;
 
 type Check = readonly [holds: boolean, text: string];
 

@@ -8,6 +8,7 @@ import {
 } from "../../../../../../agent/adapters/transport/gossip/directDelivery.ts";
 import type { GossipRouter } from "../../../../../../agent/adapters/transport/gossip/gossipRouter.ts";
 import { recipientsNotes } from "../../../../../../agent/adapters/transport/gossip/recipientsNote.ts";
+import { until } from "../../../../../support/base/until.ts";
 
 /** Seen from c; x and y are behind routers. */
 const OTHERS = [..."abdexy"];
@@ -15,12 +16,12 @@ const MESH = [..."abx"];
 const NOTES = recipientsNotes([..."abcdexy"]);
 
 /** Returns a fake gossipsub with one message. `sent` records what was sent to each peer. */
-function scene(bytes = 100) {
+function scene(bytes = 100, floodPublish = true) {
   const message: RPC.Message = { topic: "t", data: new Uint8Array(bytes) };
   const sent: string[] = [];
   const note = (what: string, to: Iterable<string>) => void sent.push(`${what} ${[...to].join("")}`);
   const router: GossipRouter = {
-    opts: { scoreThresholds: { gossipThreshold: -10 } },
+    opts: { floodPublish, scoreThresholds: { gossipThreshold: -10 } },
     peers: new Map(),
     topics: new Map([["t", new Set(OTHERS)]]),
     streamsOutbound: new Map(OTHERS.map((peerId) => [peerId, {}])),
@@ -80,6 +81,17 @@ test("a note skips the direct peers that it lists, unless it is remote, malforme
     await hear(from, note);
     assert.equal(sent, [`passed ${passed}`], note);
   }
+});
+
+test("in a small street, a large message is forwarded later, so that the peers can say that they have it", async () => {
+  const large = scene(16_384);
+  const others = [scene(16_383), scene(16_384, false)];
+  await Promise.all([large, ...others].map(({ hear }) => hear("y", "")));
+  assert.equal(
+    [large, ...others].map(({ sent }) => sent),
+    [[], ["passed abx"], ["passed abx"]],
+  );
+  await until("the large message is forwarded", () => large.sent.includes("passed abx"));
 });
 
 test("a directly sent message is offered once to the next three peers, and gossiped as usual to those that did not get it", async () => {
