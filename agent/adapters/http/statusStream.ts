@@ -9,17 +9,16 @@ import type { ServerResponse } from "node:http";
 import type { AgentView, StatusDigest } from "../../api/agentView.ts";
 import type { StatusView } from "../../api/status.ts";
 import { STATUS_STREAM_PATH } from "../../api/statusEndpoint.ts";
-import { onTick, type TickClock } from "../../base/ticks.ts";
+import { isIdle, onTick, type TickClock } from "../../base/ticks.ts";
 import { eventsOf } from "./serverSentEvents.ts";
 import { open, parse, readBody, refusedBy, socketTargetOf } from "./socketRequest.ts";
 
-/** The most time for which a change stays unnoticed. */
-const CHECK_MS = 1_000;
-/** An unchanged status is confirmed at every second check, so that the client notices an agent that hangs. */
-const CHECKS_PER_HEARTBEAT = 2;
-const SILENCE_MS = (CHECKS_PER_HEARTBEAT + 1) * CHECK_MS;
-/** The status is also sent after this many checks, because the text of a fault can change while it lasts. */
-const CHECKS_PER_STATUS = 30;
+/** The most time for which a change stays unnoticed. An idle agent only gets new samples, which are ten seconds apart. */
+const CHECK_MS = { busy: 1_000, idle: 2_000 } as const;
+/** Each check sends something, so that the client notices an agent that hangs. */
+const SILENCE_MS = CHECK_MS.idle + CHECK_MS.busy;
+/** The status is also sent this often, because the text of a fault can change while it lasts. */
+const STATUS_EVERY_MS = 30_000;
 
 /** The dependencies of {@link streamStatus}. */
 export type StatusStreamModules = {
@@ -32,7 +31,7 @@ export type StatusStreamModules = {
 /** Sends the status at once and after each change, or only its meters after a new sample, until the response is closed. */
 export function streamStatus({ view, clock, onError }: StatusStreamModules, response: ServerResponse): void {
   let sent: StatusDigest | null = null;
-  let checks = 0;
+  let statusAtMs = 0;
   let cancel = () => {};
 
   const write = (data: Partial<StatusView> | null) => response.write(`data: ${JSON.stringify(data)}\n\n`);
@@ -40,19 +39,17 @@ export function streamStatus({ view, clock, onError }: StatusStreamModules, resp
     const digest = await view.statusDigest();
     const before = sent;
     sent = digest;
-    checks += 1;
-    if (digest.rest !== before?.rest || checks >= CHECKS_PER_STATUS) {
-      checks = 0;
+    if (digest.rest !== before?.rest || clock.monotonicMs() - statusAtMs >= STATUS_EVERY_MS) {
+      statusAtMs = clock.monotonicMs();
       write(await view.status());
-    } else if (digest.samples !== before.samples) write(view.meterStatus());
-    else if (checks % CHECKS_PER_HEARTBEAT === 0) write(null);
+    } else write(digest.samples === before.samples ? null : view.meterStatus());
   };
 
   const check = async () => {
     try {
       // Nothing queues up for a client that does not read.
       if (!response.writableNeedDrain) await send();
-      if (!response.destroyed) cancel = onTick(clock, CHECK_MS, check);
+      if (!response.destroyed) cancel = onTick(clock, isIdle() ? CHECK_MS.idle : CHECK_MS.busy, check);
     } catch (error) {
       if (!response.destroyed) onError(error);
       response.destroy();

@@ -6,6 +6,7 @@ import * as assert from "uvu/assert";
 import { eventsOf } from "../../../agent/adapters/http/serverSentEvents.ts";
 import { followStatus, streamStatus } from "../../../agent/adapters/http/statusStream.ts";
 import type { NowView } from "../../../agent/api/household/now.ts";
+import { allowIdle } from "../../../agent/base/ticks.ts";
 import type { HouseholdDependencies } from "../../../agent/web/householdModules.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { FakeAgentView, statusAt, TARIFF } from "../../support/fakes/fakeAgentView.ts";
@@ -52,13 +53,18 @@ test("the agent sends its status after a change or a new fault, and otherwise on
 
   streamStatus({ view, clock, onError: assert.unreachable }, response as unknown as ServerResponse);
   assert.equal(await during(0), ["status"]);
-  assert.equal(await during(30_000), [...Array(14).fill("same"), "status"]);
+  assert.equal(await during(30_000), [...Array(29).fill("same"), "status"]);
   digest = { samples: "2", rest: "1" };
   assert.equal(await during(1_000), ["meters"]);
   digest = { samples: "2", rest: "2" };
   assert.equal(await during(1_000), ["status"]);
   onFault();
   assert.equal(await during(1_000), ["status"]);
+
+  const endIdle = allowIdle(clock);
+  await during(30_000);
+  assert.equal(await during(10_000), Array(5).fill("same"), "an idle agent checks half as often");
+  endIdle();
 
   response.writableNeedDrain = true;
   digest = { samples: "2", rest: "3" };
