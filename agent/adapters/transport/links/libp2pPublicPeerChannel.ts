@@ -36,6 +36,8 @@ export class Libp2pPublicPeerChannel extends Libp2pRequestChannel implements Pub
     super(
       { ...options, protocol: PUBLIC_PEER_PROTOCOL, maxAnswerBytes: () => MAX_REQUEST_BYTES },
       options.links,
+      // This protocol also repeats its messages, and only its service can tell which of them are changes.
+      () => {},
     );
     this.#options = options;
     this.port = portOf(options.listen);

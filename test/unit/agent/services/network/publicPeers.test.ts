@@ -1,6 +1,12 @@
 /** Gateways announce their public addresses to each other, while the test changes those addresses. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import {
+  Libp2pPublicPeerChannel,
+  type PublicPeerChannelOptions,
+} from "../../../../../agent/adapters/transport/links/libp2pPublicPeerChannel.ts";
+import { Libp2pRequestChannel } from "../../../../../agent/adapters/transport/requests/libp2pRequestChannel.ts";
+import { isIdle } from "../../../../../agent/base/ticks.ts";
 import { publicPeerSignBytes } from "../../../../../agent/core/membership/publicPeerRecord.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import {
@@ -17,6 +23,7 @@ import {
 } from "../../../../../agent/services/network/publicPeers.ts";
 import { eventLog } from "../../../../support/fakes/eventLog.ts";
 import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { withIdleProcess } from "../../../../support/fakes/idleProcess.ts";
 import { memberNamed, testContext, verify } from "../../../../support/ledger/chainBuilder.ts";
 import { signMessage } from "../../../../support/ledger/fixtureSignatures.ts";
 import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
@@ -39,8 +46,11 @@ type Gateway = {
  * Builds a street of gateways on the given lines.
  * @param calls which gateway has dialled which, by name
  */
-function street(lines: Readonly<Record<string, Line>>, calls: readonly (readonly [string, string])[]) {
-  const clock = new FakeClock();
+function street(
+  lines: Readonly<Record<string, Line>>,
+  calls: readonly (readonly [string, string])[],
+  clock = new FakeClock(),
+) {
   const gateways = new Map<string, Gateway>();
   const nameOf = (peerId: string) => peerId.replace("peer-", "");
   const tried: string[] = [];
@@ -213,6 +223,43 @@ test("counts records with another member's key, a private address or an excessiv
   await tell(at("dep1"), { records: [signed(1, "44.128.3.2", "dep3"), signed(1, "10.0.0.1"), ...often] });
   assert.equal(at("dep1").refused, ["DOOR_RECORD_FORGED", "DOOR_ADDRESS_PRIVATE", "DOOR_RECORD_TOO_OFTEN"]);
 });
+
+test("repeated round trips leave the process idle, and a neighbour's new link does not", () =>
+  withIdleProcess(async (clock) => {
+    const { at } = street(behindRouters(), [["dep2", "dep1"]], clock);
+    await clock.advance(700_000);
+    await clock.advance(1_300_000, () => !isIdle());
+    assert.ok(isIdle());
+
+    await tell(at("dep1"), { connected: [memberNamed(context, "dep3").id] });
+    assert.not.ok(isIdle());
+  }));
+
+test("the channel of public addresses reports no message as a change, and any other channel reports each", () =>
+  withIdleProcess(async (clock) => {
+    const bytes = new Uint8Array();
+    const links = { connections: () => [{}] };
+    const options = { clock, links, listen: [] } as unknown as PublicPeerChannelOptions;
+    const idleAfterMessages = async (channel: Libp2pRequestChannel) => {
+      const served: RequestHandler[] = [];
+      Object.assign(channel.streams, { request: async () => bytes, serve: served.push.bind(served) });
+      channel.serve(async () => bytes);
+
+      const idle: boolean[] = [];
+      for (const exchange of [
+        () => channel.ask("peer", bytes, { timeoutMs: 1, maxAnswerBytes: 1 }),
+        () => served[0]?.({ peerId: "peer", bytes }),
+      ]) {
+        await clock.advance(30_000);
+        await exchange();
+        idle.push(isIdle());
+      }
+      return idle;
+    };
+
+    assert.equal(await idleAfterMessages(new Libp2pPublicPeerChannel(options)), [true, true]);
+    assert.equal(await idleAfterMessages(new Libp2pRequestChannel(options, options.links)), [false, false]);
+  }));
 
 async function tell({ handler }: Gateway, news: Partial<PublicPeerUpdate>): Promise<void> {
   const none = {
