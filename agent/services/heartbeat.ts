@@ -15,6 +15,8 @@ import type { SupervisedRuns } from "./supervisor.ts";
  * timeout.
  */
 const BEATS_PER_TIMEOUT = 3;
+/** However long the timeout is, a heartbeat comes between a change and the moment when the process is idle again. */
+const MAX_PAUSE_MS = 20_000;
 
 /** The part of an agent that supplies the status line. */
 type StatusSource = Pick<AgentView, "status">;
@@ -27,6 +29,7 @@ export class Heartbeat {
   #cancel: Cancel = () => {};
   #hasEnded = false;
   #reportedStatus = "";
+  #hasFault = false;
 
   constructor(manager: ServiceManager, clock: Pick<Clock, "after">) {
     this.#manager = manager;
@@ -71,10 +74,12 @@ export class Heartbeat {
   #beat(): void {
     const { silenceMs } = this.#manager;
     if (silenceMs === null) return;
-    this.#cancel = this.#clock.after(silenceMs / BEATS_PER_TIMEOUT, () => this.#beat());
+    this.#cancel = this.#clock.after(Math.min(silenceMs / BEATS_PER_TIMEOUT, MAX_PAUSE_MS), () =>
+      this.#beat(),
+    );
     this.#manager.notify({ isAlive: true });
-    // Each change of the line is also logged, so it cannot have changed in an idle process.
-    if (!isIdle()) void this.#reportStatus();
+    // In an idle process, only the sentence and the severity of a lasting fault can change the line.
+    if (!isIdle() || this.#hasFault) void this.#reportStatus();
   }
 
   /**
@@ -83,6 +88,7 @@ export class Heartbeat {
    */
   async #reportStatus(): Promise<void> {
     const view = await this.#agent?.status().catch(() => undefined);
+    if (view !== undefined) this.#hasFault = (view.health?.verdict ?? "ok") !== "ok";
     const status = view === undefined ? this.#reportedStatus : statusLine(view);
     if (status === this.#reportedStatus) return;
     this.#reportedStatus = status;

@@ -1,10 +1,12 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { StatusView } from "../../../../agent/api/status.ts";
+import { noteChange } from "../../../../agent/base/ticks.ts";
 import type { ServiceNotification } from "../../../../agent/ports/serviceManager.ts";
 import { Heartbeat } from "../../../../agent/services/heartbeat.ts";
 import { healthWith } from "../../../support/fakes/fakeAgentView.ts";
 import { FakeClock } from "../../../support/fakes/fakeClock.ts";
+import { withIdleProcess } from "../../../support/fakes/idleProcess.ts";
 
 const SILENCE_MS = 60_000;
 const STATUS = {
@@ -16,9 +18,8 @@ const STATUS = {
 const LINE = "height 12, 3 of 4 voters online, clock synchronised, voting";
 
 /** Returns a process whose runs end on request, and everything that its service manager received. */
-function manage(silenceMs: number | null) {
+function manage(silenceMs: number | null, clock = new FakeClock()) {
   const heard: ServiceNotification[] = [];
-  const clock = new FakeClock();
   const signs = new Heartbeat({ silenceMs, notify: (news) => void heard.push(news) }, clock);
   let end: (failure?: Error) => void = () => {};
   const done = new Promise<void>((resolve, reject) => {
@@ -80,6 +81,33 @@ test("the status line begins with the worst fault, and does not count notes", as
   await clock.advance(0);
   assert.equal(heard.at(-1), { status: `error: METER_UNREADABLE is found (and 1 more); ${LINE}` });
 });
+
+test("an idle process builds no status, and reports a change however long the watchdog's timeout is", () =>
+  withIdleProcess(async (clock) => {
+    const { heard, signs, accompany } = manage(5 * SILENCE_MS, clock);
+    signs.follow({ status: async () => STATUS });
+    accompany();
+    await clock.advance(5 * SILENCE_MS + 1_000);
+    assert.not.ok(heard.some(({ status }) => status));
+
+    noteChange();
+    await clock.advance(5 * SILENCE_MS);
+    assert.is(heard.findLast(({ status }) => status)?.status, LINE);
+  }));
+
+test("the status line of an idle process follows a fault that becomes less severe, which is not logged", () =>
+  withIdleProcess(async (clock) => {
+    const { heard, signs, accompany } = manage(SILENCE_MS, clock);
+    let health = healthWith(["error", "METER_UNREADABLE"]);
+    signs.follow({ status: async () => ({ ...STATUS, health }) });
+    noteChange();
+    accompany();
+    await clock.advance(SILENCE_MS);
+
+    health = healthWith(["warning", "METER_UNREADABLE"]);
+    await clock.advance(SILENCE_MS);
+    assert.match(heard.findLast(({ status }) => status)?.status ?? "", /^warning: /);
+  }));
 
 test("stopping is reported at once, and nothing wakes up afterwards", async () => {
   const { heard, clock, accompany } = manage(SILENCE_MS);
