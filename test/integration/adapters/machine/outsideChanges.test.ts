@@ -8,6 +8,8 @@ import { replaceDurably } from "../../../../agent/files/durableFile.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import { until } from "../../../support/base/until.ts";
 import { FakeClock } from "../../../support/fakes/fakeClock.ts";
+import { withIdleProcess } from "../../../support/fakes/idleProcess.ts";
+import { fetchBare, withServer } from "../../../support/web/apiWorld.ts";
 
 async function withWatch(
   folders: readonly string[],
@@ -73,6 +75,18 @@ test("a process that cannot watch its folder says so, and is never idle", () =>
       await clock.advance(120_000);
       assert.equal([isIdle(), warnings], [false, ["files.not-watched"]]);
     }),
+  ));
+
+test("a request that only reads leaves the process idle, and any other request does not", () =>
+  withTemporaryDirectory((data) =>
+    withIdleProcess(() =>
+      withServer(data, { head: 1 }, async ({ socketPath }) => {
+        await fetchBare(socketPath, "GET", "/api/v1/status");
+        assert.ok(isIdle());
+        await fetchBare(socketPath, "POST", "/api/v1/status");
+        await until("the request is noticed", () => !isIdle());
+      }),
+    ),
   ));
 
 test.run();
