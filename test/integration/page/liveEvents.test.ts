@@ -92,9 +92,9 @@ test("the digest of a real agent changes with a sample, a block and a neighbour,
     return { shown: JSON.stringify(shown), digest: JSON.stringify(await view.statusDigest()) };
   };
   /** Returns the number of seconds in which the digest has changed. */
-  const changesIn = async (seconds: number) => {
+  const changesIn = async (seconds: number, since?: Awaited<ReturnType<typeof read>>) => {
     let changes = 0;
-    let before = await read();
+    let before = since ?? (await read());
     for (let passed = 0; passed < seconds; passed += 1) {
       await street.clock.advance(1_000);
       const after = await read();
@@ -113,7 +113,7 @@ test("the digest of a real agent changes with a sample, a block and a neighbour,
 
   const linked = await read();
   street.hub.partition(["dep1", "dep2", "dep3"]);
-  await changesIn(30);
+  await changesIn(30, linked);
   assert.is.not((await read()).shown, linked.shown);
   await street.stop();
 });
