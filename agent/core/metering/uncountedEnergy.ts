@@ -187,7 +187,10 @@ export function decidesPosition(role: MeterRole, meters: readonly { readonly rol
   return role !== "generation" || meters.every((one) => one.role !== "grid");
 }
 
-/** Adds up each meter's losses, or its excesses, that follow each other closely, such as those of a reset at every midnight. */
+/**
+ * Adds up each meter's losses that follow each other closely, such as those of a reset at every midnight. Excesses are
+ * added up only if no time lies between them, because a bill divides all energy of such a period by its factor.
+ */
 export function joinedLosses(losses: readonly CounterMismatch[]): readonly CounterMismatch[] {
   const joined: CounterMismatch[] = [];
   for (const loss of losses) {
@@ -199,8 +202,11 @@ export function joinedLosses(losses: readonly CounterMismatch[]): readonly Count
         cause.kind === loss.cause.kind,
     );
     const earlier = isAmount(loss.cause) ? joined[at] : undefined;
-    if (earlier === undefined || loss.sinceMs - (earlier.untilMs ?? 0) >= RECENT_LOSS_MS) joined.push(loss);
-    else joined[at] = sumOfMismatches(earlier, loss);
+    const pauseMs = loss.sinceMs - (earlier?.untilMs ?? 0);
+    const isClose = loss.cause.kind === "overcounted" ? pauseMs <= 0 : pauseMs < RECENT_LOSS_MS;
+
+    if (earlier !== undefined && isClose) joined[at] = sumOfMismatches(earlier, loss);
+    else joined.push(loss);
   }
   return joined;
 }

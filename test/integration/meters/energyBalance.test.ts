@@ -1,6 +1,7 @@
 /** Single defects of a Modbus grid meter, from its samples to the ledger and the faults. The connection carries 11 kW. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { planBill } from "../../rigs/meterDefects/bill.ts";
 import { energiesOf } from "../../rigs/meterDefects/flows.ts";
 import { Gateway } from "../../rigs/meterDefects/gateway.ts";
 import { drawPlan, FIRST_MINUTE } from "../../rigs/meterDefects/plan.ts";
@@ -87,6 +88,19 @@ test("a jump before the power has agreed with the counter is settled, and named 
     [home.codes, home.energy],
     [["METER_ENERGY_EXCESS"], "It has counted about 20.0 kWh too much import."],
   );
+});
+
+test("the bill credits two separate excesses, and not the real energy between them", async () => {
+  const isHidden = (minute: number) => [180, 1_080].some((from) => minute >= from && minute < from + 60);
+  const home = { hours: 24, trueW: () => 1_000 };
+  const real = await run(home);
+  const wrong = await run({ ...home, importWh: (wh, at) => wh + (isHidden(at) ? 140 : 0) });
+  assertNear(wrong.consumed, real.consumed + 16_800, 0.01);
+
+  const realBill = await real.bill();
+  const wrongBill = await wrong.bill();
+  assert.equal([realBill.waitsFor, wrongBill.waitsFor], [[], ["scale"]]);
+  assertNear(wrongBill.cents, realBill.cents);
 });
 
 test("a load that the power suddenly leaves out is settled in full", async () => {
@@ -195,12 +209,14 @@ async function run({ hours, role = "grid", trueW, shownW = trueW, pulseW = () =>
   while (gateway.minute() < minutes) {
     await gateway.clock.advance(QUARTER_MS);
     gateway.ledger.closeInterval();
+    gateway.report();
     for (const { code } of gateway.alarms()) everShown.add(code);
   }
 
   return {
     ...gateway.ledger.settled(),
     rejected: gateway.ledger.rejected,
+    bill: () => planBill(gateway),
     everShown: [...everShown],
     codes: gateway.alarms().map(({ code }) => code),
     energy: gateway.alarms()[0]?.energy ?? "",
