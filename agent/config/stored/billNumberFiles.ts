@@ -17,6 +17,8 @@ const COPIED_FILE = "last-copied-bill";
 const USED_FILE = `${ACCOUNTS_DIRECTORY}/last-used-number`;
 /** Exists while nobody has said which bills a restore has lost. */
 const UNKNOWN_FILE = `${ACCOUNTS_DIRECTORY}/last-bill-unknown`;
+/** Holds the number of the newest epoch in which somebody has named the last bill. */
+const EPOCH_FILE = `${ACCOUNTS_DIRECTORY}/last-bill-epoch`;
 const MAX_BYTES = 16;
 
 /**
@@ -57,24 +59,34 @@ export function lastUsedNumber(dataDirectory: string): number {
 }
 
 export async function noteUsedNumber(dataDirectory: string, number: number): Promise<void> {
-  if (number <= lastUsedNumber(dataDirectory)) return;
-  const path = join(dataDirectory, USED_FILE);
-  await makeDirectoryDurably(dirname(path));
-  await replaceDurably(path, `${number}\n`);
+  if (number > lastUsedNumber(dataDirectory)) await store(join(dataDirectory, USED_FILE), `${number}\n`);
 }
 
 export function isLastBillUnknown(dataDirectory: string): boolean {
   return existsSync(join(dataDirectory, UNKNOWN_FILE));
 }
 
-export async function noteLastBillUnknown(dataDirectory: string): Promise<void> {
-  const path = join(dataDirectory, UNKNOWN_FILE);
-  await makeDirectoryDurably(dirname(path));
-  await replaceDurably(path, "\n");
+export function noteLastBillUnknown(dataDirectory: string): Promise<void> {
+  return store(join(dataDirectory, UNKNOWN_FILE), "\n");
 }
 
 export async function noteLastBillKnown(dataDirectory: string): Promise<void> {
   if (isLastBillUnknown(dataDirectory)) await removeDurably(join(dataDirectory, UNKNOWN_FILE));
+}
+
+/** Returns the newest epoch in which somebody has named the last bill. A missing or damaged file counts as 0. */
+export function lastBillEpoch(dataDirectory: string): number {
+  const path = join(dataDirectory, EPOCH_FILE);
+  return existsSync(path) ? (numberIn(path) ?? 0) : 0;
+}
+
+export async function noteLastBillEpoch(dataDirectory: string, epoch: number): Promise<void> {
+  if (epoch > lastBillEpoch(dataDirectory)) await store(join(dataDirectory, EPOCH_FILE), `${epoch}\n`);
+}
+
+async function store(path: string, text: string): Promise<void> {
+  await makeDirectoryDurably(dirname(path));
+  await replaceDurably(path, text);
 }
 
 function numberIn(path: string): number | null {

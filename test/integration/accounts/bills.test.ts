@@ -12,8 +12,12 @@ import { loadDailySummaries, saveDailySummary } from "../../../agent/app/account
 import { ALL_TIME, daysIn } from "../../../agent/app/accounts/site/siteAccounts.ts";
 import type { StateSource } from "../../../agent/app/ledger/source.ts";
 import { noteUsedNumber } from "../../../agent/config/stored/billNumberFiles.ts";
+import { readGenesisLayers } from "../../../agent/config/stored/genesisFile.ts";
 import { AgentError } from "../../../agent/core/errors.ts";
+import { chainContext, contextOfNext } from "../../../agent/core/ledger/state/context.ts";
 import { encodeState } from "../../../agent/core/ledger/state/state.ts";
+import { recoverySignBytes } from "../../../agent/core/membership/epoch.ts";
+import { encodeGenesisFile } from "../../../agent/core/membership/genesisFile.ts";
 import { policySignBytes } from "../../../agent/core/membership/policy.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import type { HistoryMeter } from "../../../agent/demo/site/historyMeter.ts";
@@ -206,6 +210,47 @@ test("a restored site that was not told its last bill issues none until it is", 
 
     assert.not.match((await alone("--yes --last-bill 5", async () => {})).out, "next:");
     assert.equal(await numbersOf("1 --from 2025-03-29T10:00 --to 2025-03-30"), [6]);
+  }));
+
+/** Continues a house in a new epoch. The recovery is forced unless it is proven. */
+async function recover({ directory, past }: BilledHouse, isProven: boolean): Promise<void> {
+  const { context, admin } = past.modules;
+  const { stateRoot } = (await past.settle(1)).header;
+  const { height, head, roster } = past.state;
+  const place = { previous: context.epoch.chainId, head: { height, hash: head, stateRoot }, prepared: null };
+  const recovery = { ...place, epoch: context.epochs.length, roster, reporters: [], lost: [], isProven };
+
+  const path = join(directory, "genesis.cbor");
+  const { genesis, recoveries } = await readGenesisLayers(path, context.voters.verify);
+  const signature = await admin.sign(recoverySignBytes(recovery));
+  const file = { genesis, recoveries: [...recoveries, { recovery, signature }], adopted: null };
+  await writeFile(path, encodeGenesisFile(file));
+  Object.assign(past.modules, {
+    context: contextOfNext(chainContext(file, context.voters.verify), past.state),
+  });
+  await past.settle(1);
+}
+
+test("after each forced recovery, a site issues no bill until it is told its last one", () =>
+  withBilledHouse(async (house) => {
+    const numbersOf = async (words: string) =>
+      (await billsOf(house, words)).bills.map(({ bill }) => bill.number);
+    const refusalOf = (words: string) => house.code(`bill ${words} --out ${house.directory}/out`);
+    const afternoon = "--from 2025-03-29T10:00 --to 2025-03-30";
+    await house.until("2025-03-30 06:00");
+
+    await recover(house, true);
+    assert.equal(await numbersOf(`1 ${MORNING}`), [1], "a proven recovery loses no bill");
+
+    await recover(house, false);
+    assert.is(await refusalOf(`2 ${MORNING}`), "BILL_LAST_UNKNOWN");
+    assert.equal(await numbersOf(`2 ${MORNING} --last-bill 4`), [5]);
+
+    await rm(join(house.directory, "accounts/last-bill-epoch"));
+    assert.equal(await numbersOf(`1 ${afternoon}`), [6], "an earlier release has billed since the recovery");
+
+    await recover(house, false);
+    assert.is(await refusalOf(`2 ${afternoon}`), "BILL_LAST_UNKNOWN");
   }));
 
 test("a year's series begins after the bills of that year that a rewind has removed", async () => {

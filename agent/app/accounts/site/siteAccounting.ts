@@ -1,7 +1,6 @@
 /** A site's side of the accounting operations. */
 
 import type { Bill } from "../../../api/printed/bills.ts";
-import { isLastBillUnknown } from "../../../config/stored/billNumberFiles.ts";
 import { changeBillTexts, readBillTexts } from "../../../config/stored/billTextsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
@@ -47,6 +46,7 @@ import { issuedEntries, lastIssued } from "./lastIssued.ts";
 import { type OpenAccounts, planSteps } from "./openAccounts.ts";
 import { ALL_TIME, accountsOf, eventsOf, pointName, type SiteAccounts, settledPart } from "./siteAccounts.ts";
 import { knownAccount, settledWhole } from "./typedValues.ts";
+import { mayLackBills } from "./unusedNumbers.ts";
 
 export function siteAccounting(site: OpenAccounts): Accounting {
   const { keeper, siteAccounts, settings, tenants } = site;
@@ -197,15 +197,14 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
 
 /** @throws BillingError `BILL_LAST_UNKNOWN` if a lost bill may have one of their numbers */
 async function storeBills(
-  { keeper, store }: OpenAccounts,
+  site: OpenAccounts,
   added: readonly Bill[],
   bookings: BillPlan["texts"],
 ): Promise<void> {
-  const { dataDirectory } = keeper.place;
-  if (isLastBillUnknown(dataDirectory)) throw new BillingError("BILL_LAST_UNKNOWN");
+  if (mayLackBills(site)) throw new BillingError("BILL_LAST_UNKNOWN");
 
-  await commitTo(store)(billsAction(added), async (change) => {
-    for (const bill of added) await saveBill(dataDirectory, bill);
+  await commitTo(site.store)(billsAction(added), async (change) => {
+    for (const bill of added) await saveBill(site.keeper.place.dataDirectory, bill);
     await changeBillTexts(change, { bookings });
   });
 }
