@@ -47,6 +47,6 @@ export function unsettledWarnings({ context, state }: ReportedChain, lost: reado
     .map(({ id, name }) => {
       const gaps = openGapsOf(state, id, intervalMs, timeText);
       const earlier = gaps.length === 0 ? "" : `, and also its open gaps (${openGapsText(gaps)})`;
-      return `removing ${name} leaves its energy since ${since} unsettled${earlier}; read its meters, and settle that energy outside the ledger`;
+      return `removing ${name} leaves its energy since ${since} unsettled${earlier}; if the home joins again under the same name, its first bill proposes that energy, and otherwise read its meters and enter an adjustment`;
     });
 }

@@ -114,7 +114,8 @@ function settled(
  * A block is one day or a list of days. Each day lists its `trades`, `residuals`, `late` and `posted` entries. With
  * `late`, `final` is the stored result of the final settlement.
  */
-function ledgerOf({ blocks = [], pruned = 0, sharing = { 1: "joint" }, version = 6, head = {} }) {
+function ledgerOf(plan) {
+  const { blocks = [], pruned = 0, sharing = { 1: "joint" }, version = 6, head = {} } = plan;
   const policies = Object.entries(sharing).map(([from, answer], at) => {
     const community = { community: { isRegistered: answer === "registered" } };
     const terms = answer === "joint" ? { supplierPaidBy: "street" } : answer && community;
@@ -163,7 +164,12 @@ function ledgerOf({ blocks = [], pruned = 0, sharing = { 1: "joint" }, version =
     heightsRead,
     head: async () => ({ height: blocks.length, base: pruned }),
   };
-  return { source, context: CONTEXT, base: states[pruned], head: { ...states.at(-1), ...head } };
+  return {
+    source,
+    context: plan.context ?? CONTEXT,
+    base: states[pruned],
+    head: { ...states.at(-1), ...head },
+  };
 }
 
 /** Returns the agent of oak, which has the newest blocks. `view` changes what it says about the treasurer. */

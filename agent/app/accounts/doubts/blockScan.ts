@@ -20,6 +20,8 @@ import type { SettledRuns } from "./unsettledGaps.ts";
 export type BlockScan = {
   /** The first interval of its blocks. */
   readonly from: number;
+  /** What was settled for each member before its blocks. */
+  readonly opening: LedgerState["members"];
   /** The height of its last block, and the interval after that block. */
   last: Pick<LedgerState, "height" | "nextInterval">;
   readonly byKey: ReadonlyMap<MemberId, SettledRuns>;
@@ -36,7 +38,8 @@ const NO_ENERGY = { consumed: 0n, generated: 0n, amount: 0n };
 export async function openScan({ ledger, households }: StreetAccounts, from: number): Promise<BlockScan> {
   const first = await openingState(ledger, from);
   const byKey = settledRuns(ledger, ownersOf(households), first);
-  return { from: first.nextInterval, last: first, byKey, limited: [], longGaps: [], unchecked: [] };
+  const found = { limited: [], longGaps: [], unchecked: [] };
+  return { from: first.nextInterval, opening: first.members, last: first, byKey, ...found };
 }
 
 /** Adds the block that follows the scan's last one. */

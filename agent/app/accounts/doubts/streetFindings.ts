@@ -10,6 +10,7 @@ import { excessesFrom } from "../lateExcess.ts";
 import { billedBlocks } from "../street/billedBlocks.ts";
 import type { StreetAccounts } from "../street/streetAccounts.ts";
 import { findBeforeCommunity } from "./beforeCommunity.ts";
+import { findEnergyBetweenHouseholds } from "./betweenHouseholds.ts";
 import { addToScan, type BlockScan, openScan, ownersOf } from "./blockScan.ts";
 import { findMissingAnswers, findMissingMarketPrices, findMissingPrices } from "./doubtfulPrices.ts";
 import { addFinding, type Finding, type Findings, isWithin, overlapsOf, UNKNOWN_SIZE } from "./findings.ts";
@@ -69,6 +70,7 @@ async function findInBlocks(
   for (const limited of scan.limited) findLimitedEnergy(search, limited);
   await findLateEnergy(search, scan, blocks.since);
   for (const one of settled) await findUnsettledGaps(search, one, 0);
+  await findEnergyBetweenHouseholds(search, street.households, scan);
 }
 
 /** @param since the first interval whose differences the bills include */

@@ -10,10 +10,10 @@ import { totalOf } from "../../../base/totalOf.ts";
 import { supplierPayerUnder } from "../../../core/ledger/state/policyInForce.ts";
 import type { MeterRole } from "../../../core/membership/meterRoles.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
-import { without } from "../bills/runParts.ts";
+import { type Part, without } from "../bills/runParts.ts";
 import { ALL_TIME } from "../site/siteAccounts.ts";
 import type { Run } from "../site/tally.ts";
-import { addFinding, merged, overlapsOf, type Span } from "./findings.ts";
+import { addFinding, type Finding, merged, overlapsOf, type Span } from "./findings.ts";
 import {
   asPeriod,
   inCurrencyOf,
@@ -36,7 +36,7 @@ export type SettledRuns = {
 };
 
 /** `start` and `end` are empty if the registers are not known. */
-type Gap = Span & Pick<Run, "start" | "end">;
+export type Gap = Span & Pick<Run, "start" | "end">;
 
 /** A counter that has advanced by more than this multiple of its mean is taken to have jumped. */
 const JUMP_FACTOR = 10n;
@@ -82,25 +82,31 @@ export async function findUnsettledGaps(
   const names = meterNames(settled.owner);
   for (const gap of unsettledGaps(search, settled).filter(({ to }) => to > since)) {
     if (isPaidToOwnSupplier(search, gap)) continue;
-    const total = netImportIn(settled, gap);
 
     for (const { part, ...time } of await unstatedTimes(search, settled.owner, "unsettled-gap", gap, names)) {
-      const wh = total === null ? null : (total * BigInt(time.to - time.from)) / BigInt(gap.to - gap.from);
-      const isSale = wh !== null && wh < 0n;
-      const stake = wh === null ? null : supplierCharge(search, time, isSale ? -wh : wh, isSale, part);
-      addFinding(search.findings, part, {
-        ...time,
-        cause: "unsettled-gap",
-        isSale,
-        wh,
-        stake,
-        proposed: stake,
-        times: [time],
-      });
+      const figures = gapFigures(search, settled, gap, time, part);
+      addFinding(search.findings, part, { ...time, ...figures, cause: "unsettled-gap", times: [time] });
     }
   }
 
   await findSettledSince(search, settled, since);
+}
+
+/** Returns the share of a gap's energy that belongs to a time within it, and its value at the supplier's prices. */
+export function gapFigures(
+  search: LedgerSearch,
+  settled: SettledRuns,
+  gap: Gap,
+  time: Span,
+  part: Part,
+): Pick<Finding, "isSale" | "wh" | "stake" | "proposed"> {
+  const total = netImportIn(settled, gap);
+  if (total === null) return { isSale: false, wh: null, stake: null, proposed: null };
+
+  const wh = (total * BigInt(time.to - time.from)) / BigInt(gap.to - gap.from);
+  const isSale = wh < 0n;
+  const stake = supplierCharge(search, time, isSale ? -wh : wh, isSale, part);
+  return { isSale, wh, stake, proposed: stake };
 }
 
 /** A meter swap that is reported late can settle a gap after a bill has stated a decision about it. */
@@ -134,7 +140,7 @@ async function findSettledSince(
   }
 }
 
-function isPaidToOwnSupplier(search: LedgerSearch, { from }: Span): boolean {
+export function isPaidToOwnSupplier(search: LedgerSearch, { from }: Span): boolean {
   const { context, head } = search.ledger;
   return supplierPayerUnder(context.genesis, head, policyIn(search, from) ?? null) === "homes";
 }

@@ -24,7 +24,8 @@ export class Homes implements Meters {
   readonly #plan: Plan;
   readonly #oracle: Oracle;
   readonly #outages: readonly Outage[];
-  readonly #registers = new Map<MemberId, Registers>();
+  /** The meters stay in their home when its household changes, and count nothing while it is vacant. */
+  readonly #registers = new Map<string, Registers>();
   #unread: {
     readonly outage: Outage;
     readonly member: MemberId;
@@ -54,10 +55,10 @@ export class Homes implements Meters {
     const imported = flows.reduce((sum, flow) => sum + flow.consumed - flow.generated, 0);
     return members.flatMap(({ id: member, name }): StatedReading[] => {
       const of = { member, interval: intervalIndex(interval) };
-      if (name === "main") return [{ ...of, content: this.#mainReading(member, imported) }];
+      if (name === "main") return [{ ...of, content: this.#mainReading(imported) }];
       const flow = flows.find(({ home }) => HOME_NAMES[home] === name);
       if (flow === undefined) return [];
-      const [start, end] = this.#count(member, flow.generated, flow.consumed);
+      const [start, end] = this.#count(name, flow.generated, flow.consumed);
       if (outage?.home !== flow.home)
         return [{ ...of, content: measuredFrom(start, [flow.generated, flow.consumed]) }];
       this.#unread = { outage, member, start: this.#unread?.start ?? start, end };
@@ -104,17 +105,17 @@ export class Homes implements Meters {
     }));
   }
 
-  #count(member: MemberId, first: number, second: number): readonly [start: Registers, end: Registers] {
-    const start = this.#registers.get(member) ?? [1_000_000n, 1_000_000n];
+  #count(name: string, first: number, second: number): readonly [start: Registers, end: Registers] {
+    const start = this.#registers.get(name) ?? [1_000_000n, 1_000_000n];
     const end = [start[0] + BigInt(first), start[1] + BigInt(second)] as const;
-    this.#registers.set(member, end);
+    this.#registers.set(name, end);
     return [start, end];
   }
 
-  #mainReading(member: MemberId, imported: number): StatedReading["content"] {
+  #mainReading(imported: number): StatedReading["content"] {
     const consumed = Math.max(0, imported);
     const generated = Math.max(0, -imported);
-    const [start, end] = this.#count(member, consumed, generated);
+    const [start, end] = this.#count("main", consumed, generated);
     const meters = [{ meter: 0, start: start.map(wh), end: end.map(wh), resolutionMilliWh: 63 }];
     return measuredFrom([0n, 0n], [generated, consumed], { meters, framesHash: ZERO_HASH });
   }

@@ -11,6 +11,7 @@ import { withMoves } from "../../../../../../agent/app/accounts/street/tenancies
 import { DAY_MS } from "../../../../../../agent/core/units.ts";
 import {
   ASH,
+  CONTEXT,
   correction,
   day,
   days,
@@ -335,6 +336,83 @@ withStreet(
   { blocks: [{}, { ...counted(1, 2, 0n, 4_000n), ...missing(2) }, missing(3)] },
   async ({ run }) => {
     assert.equal((await run(1, 4)).doubts, ["0001 unsettled-gap 8000 256"]);
+  },
+);
+
+/** Ash's household follows oak's, which has left after day 1 with its counter at 50 kWh. */
+const FORMER = { ...HOUSEHOLDS[0], to: day(2), hasLeft: true };
+const NEXT = { ...HOUSEHOLDS[2], name: "oak", from: day(6) };
+const LAST_REGISTERS = { registers: [[50_000n]] };
+
+/** Returns a street in which the next household uses 4 kWh on day 6, from a counter that shows `startWh`. */
+function withNextHousehold(startWh, coverage = { edge: LAST_REGISTERS, gaps: [] }) {
+  const first = counted(6, 7, startWh, startWh + 4_000n);
+  first.late[0].signed.reading.member = ASH;
+  first.late[0].correction.member = ASH;
+  return {
+    blocks: [{ residuals: [supplied(OAK, 10_000n)] }, {}, {}, {}, {}, {}, first, {}],
+    households: [FORMER, HOUSEHOLDS[1], NEXT],
+    head: { members: new Map([[OAK, { coverage, totals: { corrected: {} } }]]) },
+  };
+}
+
+withStreet(
+  "the energy between two households of a home is billed from its counter, once",
+  withNextHousehold(70_000n),
+  async ({ run, decide }) => {
+    await (await run(1, 4)).commit();
+    assert.equal((await run(4, 8)).doubts, ["0003 between-households 20000 640"]);
+
+    await decide(4, 8, "accept");
+    const { totals, commit } = await run(4, 8);
+    assert.equal(totals, ["2: 0003 760"]);
+    await commit();
+    assert.equal((await run(8, 9)).doubts, []);
+  },
+);
+
+withStreet(
+  "the day of the move divides the energy between two households",
+  withNextHousehold(70_000n),
+  async ({ run }) => {
+    const move = { former: "0001", next: "0003", atMs: day(3) * DAY_MS };
+    const households = withMoves([FORMER, HOUSEHOLDS[1], NEXT], [move], DAY_MS);
+    assert.equal((await run(1, 8, {}, { households })).doubts, [
+      "0001 between-households 5000 160",
+      "0003 between-households 15000 480",
+    ]);
+  },
+);
+
+for (const [what, plan, doubts] of [
+  ["a counter that has not advanced leaves no doubt", withNextHousehold(50_000n), []],
+  ["a new meter leaves an estimate", withNextHousehold(0n), ["0003 between-households 16000 512"]],
+  [
+    "a gap before the removal is left out",
+    withNextHousehold(70_000n, { edge: null, gaps: [{ from: day(1), to: day(1), before: LAST_REGISTERS }] }),
+    ["0003 between-households 16000 512"],
+  ],
+  [
+    "another home's energy is not compared",
+    { ...withNextHousehold(70_000n), households: [FORMER, HOUSEHOLDS[1], { ...NEXT, name: "ash" }] },
+    [],
+  ],
+])
+  withStreet(`between two households, ${what}`, plan, async ({ run }) => {
+    assert.equal((await run(1, 8)).doubts, doubts);
+  });
+
+withStreet(
+  "a home that a recovery has removed pays for the time until it has joined again",
+  { ...withNextHousehold(70_000n), households: [{ ...FORMER, to: null }, HOUSEHOLDS[1], NEXT] },
+  async ({ run }) => {
+    const recovery = { head: { height: 1 }, prepared: null, lost: [OAK] };
+    const context = { ...CONTEXT, epochs: [...CONTEXT.epochs, { number: 1, recovery }] };
+    const { doubts } = (await run(1, 8, {}, { context })).preview;
+    assert.equal(
+      doubts.map(({ account, fromMs, toMs, wh }) => [account, fromMs, toMs, wh]),
+      [["0003", day(2) * DAY_MS, day(6) * DAY_MS, 20_000]],
+    );
   },
 );
 
