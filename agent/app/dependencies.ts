@@ -38,6 +38,8 @@ export interface LedgerReader {
   frames(framesHash: Hash): Promise<FrameSet | null>;
   /** Returns the outbox's newest release, or null if there is none. */
   lastRelease(): Promise<Release | null>;
+  /** Counts the readings that this gateway has not seen in a block. */
+  unsentReadings(): Promise<number>;
   close(): Promise<void>;
 }
 

@@ -121,7 +121,7 @@ const MAINTAIN: Rows = {
   },
   reset: {
     summary: "delete all keys and data of a stopped gateway",
-    load: async (base) => (await import("./backup/reset.ts")).resetCommand(base),
+    load: async (base) => (await import("./backup/reset.ts")).resetCommand(await withVerify(base)),
   },
 };
 

@@ -60,6 +60,7 @@ export const STORAGE = {
   PROFILE_WRITE: { what: "a minute of the load profile could not be stored", next: CHECK_DISK },
   RESET_AGENT_RUNS: { exit: 75, what: "this gateway's agent is running", next: "stop the agent, then try again; nothing was deleted" },
   RESET_UNCONFIRMED: { exit: 64, what: "the action was not confirmed, so nothing was deleted", next: "run the command again and type the gateway's name, or pass --yes" },
+  RESET_WOULD_LOSE: { exit: 65, what: "this gateway is still a member and has readings that the street has not received, so nothing was deleted", next: "let it run in its street until they are settled; if it has moved out, was replaced or was declared lost, add --accept-loss" },
   RESTORE_NOT_EMPTY: { exit: 73, what: "a gateway can only be restored into an empty directory", next: "specify a new directory; keep this one until you are sure that it is no longer needed" },
   SIGNER_SECRET_RANGE: { what: "the ledger key is not a valid private key", next: "restore it from a backup" },
   SNAPSHOT_MISSING: { what: "the snapshot that the stored chain starts from is missing", next: QUARANTINE },

@@ -6,7 +6,7 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { clockNoteFiles } from "../adapters/clock/clockNoteFiles.ts";
-import { openOutbox, readLastRelease } from "../adapters/journal/fileOutbox.ts";
+import { countPending, openOutbox, readLastRelease } from "../adapters/journal/fileOutbox.ts";
 import { readJournal } from "../adapters/journal/journalFile.ts";
 import { OUTBOX_JOURNAL } from "../adapters/journal/outboxRecord.ts";
 import { voteJournalAtStart } from "../adapters/journal/voteJournalAtStart.ts";
@@ -142,6 +142,7 @@ export async function openLedger(dataDirectory: string): Promise<LedgerReader> {
     history: ledgerHistory(store, statementsIn(dataDirectory)),
     frames: (framesHash) => frameRing(join(dataDirectory, "frames")).find(framesHash),
     lastRelease: () => readLastRelease(join(dataDirectory, "outbox.journal")),
+    unsentReadings: () => countPending(join(dataDirectory, "outbox.journal")),
     close: () => store.close(),
   };
 }

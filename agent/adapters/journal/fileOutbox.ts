@@ -87,11 +87,12 @@ export async function openOutbox(path: string, options: OutboxOptions = {}): Pro
  * @throws JournalError `JOURNAL_DAMAGED`, `JOURNAL_READ`
  */
 export async function readLastRelease(path: string): Promise<Release | null> {
-  const content = await readJournal(path, OUTBOX_JOURNAL);
-  if (content === null) return null;
-  const { records, damage } = content;
-  if (damage !== null) throw damageError(path, damage);
-  return readState(path, records).lastRelease;
+  return (await readStored(path))?.lastRelease ?? null;
+}
+
+/** Like {@link readLastRelease}, but counts the entries that are not released. */
+export async function countPending(path: string): Promise<number> {
+  return (await readStored(path))?.pending.size ?? 0;
 }
 
 /**
@@ -341,4 +342,12 @@ function readState(path: string, records: readonly JournalRecord[]): StoredOutbo
   const recordNumber = records[position]?.number ?? null;
   const fix = "keep a copy of the file, then remove it and let the agent catch up before it signs again";
   throw new JournalError("JOURNAL_DAMAGED", { path, reason: "content", recordNumber, fix });
+}
+
+async function readStored(path: string): Promise<OutboxState | null> {
+  const content = await readJournal(path, OUTBOX_JOURNAL);
+  if (content === null) return null;
+  const { records, damage } = content;
+  if (damage !== null) throw damageError(path, damage);
+  return readState(path, records);
 }

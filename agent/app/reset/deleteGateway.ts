@@ -23,6 +23,8 @@ export type Deletion = {
   openLedger(dataDirectory: string): Promise<LedgerReader>;
   /** Entries of the data directory to keep, although edso has created them. */
   readonly spared?: readonly string[];
+  /** Receives the ledger unless it is missing or damaged. It throws to cancel. */
+  check?(ledger: LedgerReader): Promise<void>;
   /** Receives the entries that will be deleted and the foreign ones that stay. It throws to cancel. */
   confirm?(doomed: readonly string[], kept: readonly string[]): Promise<void>;
 };
@@ -51,6 +53,7 @@ export async function deleteGateway(deletion: Deletion): Promise<void> {
   const ledger = await holdLedger(deletion);
   let doomed: readonly string[];
   try {
+    if (ledger !== null) await deletion.check?.(ledger);
     const found = (await readdir(dataDirectory)).filter(
       (entry) => ![...spared, RESET_REQUEST_FILE].includes(entry) && join(dataDirectory, entry) !== config,
     );

@@ -16,7 +16,7 @@ import { leavingMembers } from "../admin/lowerTolerance.ts";
 import { AppError } from "../failures/appError.ts";
 import { progressOnLedger, type StreetNow } from "../founding/invitations/admissions.ts";
 
-/** Why the web UI does not reset a gateway. `edso reset` refuses only for the unsaved key. */
+/** Why the web UI does not reset a gateway. `edso reset` refuses only for the unsaved key, and for unsent readings. */
 export type ResetObstacle = "site" | "settings-elsewhere" | "unsaved-key" | "only-home" | "member";
 
 /**

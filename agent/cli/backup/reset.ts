@@ -2,30 +2,33 @@
 
 import { join, resolve } from "node:path";
 import { Command } from "commander";
+import type { LedgerReader } from "../../app/dependencies.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { deleteGateway } from "../../app/reset/deleteGateway.ts";
+import { refuseUnsentReadings } from "../../app/reset/unsentReadings.ts";
 import { configPath } from "../../config/settings/configPath.ts";
 import { COMMUNITY_DIRECTORY } from "../../config/stored/communityFile.ts";
 import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
-import type { BaseDependencies } from "../shared/dependencies.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import { agentOf, configuredName, placesOf } from "../shared/options/gatewayOption.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 
-type Flags = { readonly data: string; readonly yes?: boolean };
+type Flags = { readonly data: string; readonly yes?: boolean; readonly acceptLoss?: boolean };
 
 const HAS_ACCOUNTS =
   "edso: warning: this gateway has accounts that may exist nowhere else; hand them over, or make a full backup first\n";
 
-export function resetCommand(dependencies: BaseDependencies): Command {
+export function resetCommand(dependencies: CliDependencies): Command {
   return new Command()
     .requiredOption("--data <dir>", "data directory that contains edso.yaml")
+    .option("--accept-loss", "also delete readings that the street has not received")
     .option("--yes", "do not ask for confirmation")
     .action((flags: Flags) => reset(flags, dependencies));
 }
 
-async function reset(flags: Flags, dependencies: BaseDependencies): Promise<void> {
-  const { terminal, openLedger, env } = dependencies;
-  const { dataDirectory } = placesOf(flags, dependencies);
+async function reset(flags: Flags, dependencies: CliDependencies): Promise<void> {
+  const { terminal, openLedger, env, verify } = dependencies;
+  const { dataDirectory, genesisFile } = placesOf(flags, dependencies);
   const name = configuredName(flags, dependencies);
   const config = resolve(configPath(flags, env));
   const print = (...lines: readonly string[]) =>
@@ -44,7 +47,12 @@ async function reset(flags: Flags, dependencies: BaseDependencies): Promise<void
     if (text.trim() !== name)
       throw new AppError("RESET_UNCONFIRMED", { why: "the answer was not the gateway's name" });
   };
-  await deleteGateway({ dataDirectory, config, agent: agentOf(flags, dependencies), openLedger, confirm });
+  const check = async (ledger: LedgerReader) => {
+    if (flags.acceptLoss !== true) await refuseUnsentReadings({ dataDirectory, genesisFile, ledger, verify });
+  };
+
+  const agent = agentOf(flags, dependencies);
+  await deleteGateway({ dataDirectory, config, agent, openLedger, check, confirm });
   print(
     `deleted gateway ${name}; its account remains on the street's ledger`,
     "Deleted keys can be recovered from an SD card. Destroy the card instead of giving it away.",

@@ -99,7 +99,7 @@ function printSummary(
   );
   terminal.error(
     wrapped(
-      "edso: warning: the old gateway must never run again with these keys; remove its SD card, or run `edso reset` on it\n",
+      "edso: warning: the old gateway must never run again with these keys; remove its SD card, or run `edso reset --accept-loss` on it\n",
       terminal.columns,
     ),
   );

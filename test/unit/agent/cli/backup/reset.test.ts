@@ -5,12 +5,25 @@ import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { countPending, openOutbox } from "../../../../../agent/adapters/journal/fileOutbox.ts";
 import { existingStore } from "../../../../../agent/adapters/store/existingStore.ts";
 import type { LocalApi } from "../../../../../agent/api/endpoints.ts";
 import type { LedgerReader } from "../../../../../agent/app/dependencies.ts";
+import { encode } from "../../../../../agent/core/codec.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
+import { cborEnrolment } from "../../../../../agent/core/membership/enrolment.ts";
+import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { stopped } from "../../../../support/commands/cliStreet.ts";
 import { type CliOverrides, edso, writeConfig } from "../../../../support/commands/cliWorld.ts";
+import {
+  ChainBuilder,
+  memberNamed,
+  testContext,
+  testEnrolment,
+  testGenesis,
+} from "../../../../support/ledger/chainBuilder.ts";
+import { diskOf, settleWith } from "../../../../support/ledger/changedChain.ts";
 
 /** The files that a gateway has after some months. */
 const MADE = [
@@ -50,6 +63,30 @@ async function withGateway(use: (data: string) => Promise<void>): Promise<void> 
     for (const name of [...MADE, "keys/ledger.key", "notes.txt"]) await writeFile(join(data, name), "x");
     await use(data);
   });
+}
+
+/** Writes a gateway of a street that dep5 has left, and that dep4 is about to leave. */
+async function writeStoppedGateway(data: string, name: string, unsent: number): Promise<CliOverrides> {
+  const members = [1, 2, 3, 4, 5].map((number) => testEnrolment(`dep${number}`));
+  const chain = new ChainBuilder(testContext(5));
+  const revoke = (who: string) => ({ kind: "revoke", member: memberNamed(chain.context, who).id }) as const;
+  const kept = settleWith(chain, 5, [
+    { at: 1, change: revoke("dep5") },
+    { at: 5, change: revoke("dep4") },
+  ]);
+
+  await writeConfig(data);
+  await writeFile(join(data, "genesis.cbor"), encodeGenesis(testGenesis(members)));
+  await writeFile(join(data, "enrolment.cbor"), encode(cborEnrolment(testEnrolment(name))));
+
+  const path = join(data, "outbox.journal");
+  const outbox = await openOutbox(path);
+  for (let sequence = 1; sequence <= unsent; sequence += 1)
+    await outbox.append({ sequence, bytes: new Uint8Array(1) });
+  await outbox.close();
+
+  const reader = await stopped(diskOf(chain, kept), null).openLedger!(data);
+  return { openLedger: async () => ({ ...reader, unsentReadings: () => countPending(path) }) };
 }
 
 test("deletes all that edso made once the gateway's name is typed, and nothing else", async () => {
@@ -125,7 +162,7 @@ test("refuses while the agent runs, and keeps it from starting until the keys ar
     const close = async () =>
       void atClose.push(existsSync(join(data, "keys")), existsSync(join(data, "ledger")));
     const run = await edso(["reset", "--data", data, "--yes"], {
-      openLedger: async () => ({ close }) as LedgerReader,
+      openLedger: async () => ({ close, unsentReadings: async () => 0 }) as LedgerReader,
     });
     assert.equal([run.exit, atClose], [0, [false, true]]);
   });
@@ -144,6 +181,21 @@ test("refuses while an agent answers, whatever the state of its ledger", async (
     }
   });
 });
+
+for (const [what, name, unsent, options, isDeleted] of [
+  ["a member with unsent readings", "dep1", 2, [], false],
+  ["a member whose owner accepts the loss", "dep1", 2, ["--accept-loss"], true],
+  ["a member that was stopped before a block", "dep1", 1, [], true],
+  ["a home whose removal is in a block", "dep4", 2, [], true],
+  ["a former member", "dep5", 2, [], true],
+] as const)
+  test(`${isDeleted ? "resets" : "refuses to reset"} ${what}`, () =>
+    withTemporaryDirectory(async (data) => {
+      const gateway = await writeStoppedGateway(data, name, unsent);
+      const run = await edso(["reset", "--data", data, "--yes", ...options], gateway);
+      assert.equal([run.exit, existsSync(join(data, "outbox.journal"))], isDeleted ? [0, false] : [65, true]);
+      if (!isDeleted) assert.match(run.error, /2 of its readings.*code: RESET_WOULD_LOSE/s);
+    }));
 
 test("a damaged ledger does not prevent a reset, but a failing disk does", async () => {
   await withGateway(async (data) => {
