@@ -10,11 +10,22 @@ export interface PriceQueueStore {
 }
 
 /** The day-ahead prices of a bidding zone for the days `first` to `last`, such as `2027-01-31`. */
-export type PriceQuery = { readonly zone: string; readonly first: string; readonly last: string };
+export type PriceQuery = {
+  readonly zone: string;
+  readonly first: string;
+  readonly last: string;
+  /** Set if only the mean of each hour is used. */
+  readonly isHourly?: true;
+};
 
 /** The answer to a {@link PriceQuery}. Days that the service lacks are left out. */
 export type PriceAnswer =
-  | { readonly kind: "prices"; readonly prices: readonly TimedPrice[] }
+  | {
+      readonly kind: "prices";
+      readonly prices: readonly TimedPrice[];
+      /** Set if the service says that it will end this interface. */
+      readonly isDeprecated?: true;
+    }
   | {
       readonly kind: "failed";
       readonly code: "PRICES_SERVICE_DOWN" | "PRICES_SERVICE_INVALID" | "PRICES_NOT_LICENSED";

@@ -3,7 +3,7 @@
  * the weekly tariff is a safer price than a guess.
  */
 import type { TimedPrice } from "../../core/market/priceSpans.ts";
-import { pricePerKwh } from "../../core/units.ts";
+import { HOUR_MS, pricePerKwh } from "../../core/units.ts";
 import type { PriceAnswer, PriceQuery } from "../../ports/prices.ts";
 
 /** In EUR per MWh. These are about twice the limits of the European day-ahead auction, which can be raised. */
@@ -15,7 +15,9 @@ const ZONE_AHEAD_S = 2 * 3_600;
 /** Each gap costs one more series in the ledger, which holds a limited number. */
 const MAX_GAPS = 4;
 /** An auction never gives the same price for a whole day, but a faulty service may send only zeros. */
-const CONSTANT_MS = 23 * 3_600_000;
+const CONSTANT_MS = 23 * HOUR_MS;
+/** Switzerland is not part of the European auction, which has had quarter hours since October 2025. */
+const HOURLY_ZONES = ["CH"];
 /** One EUR per MWh in millionths of a euro per kWh. */
 const MICRO_PER_KWH = 1_000;
 
@@ -51,7 +53,8 @@ export function checkedPrices(
     const price = pricePerKwh(BigInt(Math.round(value * MICRO_PER_KWH)));
     return { startMs: startS * 1_000, endMs: (startS + lengthS) * 1_000, price };
   });
-  const fault = patternFault(prices);
+  const needsQuarters = !query.isHourly && !HOURLY_ZONES.includes(query.zone);
+  const fault = patternFault(prices) ?? (needsQuarters ? repetitionFault(prices) : null);
   return fault === null ? { kind: "prices", prices } : invalidAnswer(fault);
 }
 
@@ -101,4 +104,19 @@ function patternFault(prices: readonly TimedPrice[]): string | null {
     if (endMs - sameSinceMs >= CONSTANT_MS) return "the same price for a whole day";
   }
   return gaps > MAX_GAPS ? `prices with ${gaps} gaps` : null;
+}
+
+/**
+ * Finds a day whose quarter hours only repeat the price of their hour.
+ *
+ * @source https://github.com/bundesAPI/smard-api/issues/23
+ */
+function repetitionFault(prices: readonly TimedPrice[]): string | null {
+  let repeatedMs = 0;
+  for (const [index, { startMs, endMs, price }] of prices.entries()) {
+    const differs = startMs % HOUR_MS !== 0 && prices[index - 1]?.price !== price;
+    repeatedMs = differs || endMs - startMs === HOUR_MS ? 0 : repeatedMs + endMs - startMs;
+    if (repeatedMs >= CONSTANT_MS) return "hourly prices in place of those of the quarter hours";
+  }
+  return null;
 }

@@ -20,7 +20,7 @@ export function energyCharts(options: PriceServiceOptions): PriceSource {
 
 /** Returns the prices in a response body, or why they must not be published. */
 export function readEnergyCharts(body: string, query: PriceQuery): PriceAnswer {
-  const { license_info: licence, unit, unix_seconds: times, price: values } = fieldsOf(body);
+  const { license_info: licence, unit, unix_seconds: times, price: values, deprecated } = fieldsOf(body);
   if (!Array.isArray(times) || !Array.isArray(values) || times.length !== values.length)
     return invalidAnswer("something other than a list of times and prices");
   if (typeof licence !== "string" || !/^CC BY 4\.0\b/.test(licence) || /private|prohibited/i.test(licence))
@@ -31,5 +31,7 @@ export function readEnergyCharts(body: string, query: PriceQuery): PriceAnswer {
     };
   if (typeof unit !== "string" || unit.replaceAll(" ", "") !== "EUR/MWh")
     return invalidAnswer("prices in a unit other than EUR/MWh");
-  return checkedPrices(times, values, query);
+
+  const answer = checkedPrices(times, values, query);
+  return answer.kind === "prices" && deprecated === true ? { ...answer, isDeprecated: true } : answer;
 }

@@ -156,10 +156,15 @@ export class PriceFetcher {
   }
 
   async #ask(service: Service, zone: string, backoffMs: number): Promise<void> {
-    const { clock, logger } = this.#modules;
+    const { clock, logger, ledger, hourlyPrices } = this.#modules;
     const days = { first: dayOf(clock.nowMs()), last: dayOf(clock.nowMs() + DAY_MS) };
-    const answer = await service.source.dayAhead({ zone, ...days });
+    const isHourly = hourlyPrices || ledger.next.genesis.intervalMs >= HOUR_MS;
+    const answer = await service.source.dayAhead({ zone, ...days, ...(isHourly && { isHourly }) });
     if (this.#isStopped) return;
+
+    // The prices are still right, and the second source takes over when the interface ends.
+    if (answer.kind === "prices" && answer.isDeprecated)
+      logger.warn("prices.service-deprecated", { source: service.name });
 
     service.hasAnswered = answer.kind === "prices";
     service.failure = null;

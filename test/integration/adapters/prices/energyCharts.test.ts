@@ -97,6 +97,22 @@ test("one day may be hourly and the other quarter-hourly, but a single long dist
   assert.equal(minutesOf(times(12).toSpliced(5, 3)), Array(9).fill(15));
 });
 
+test("only Switzerland's quarter hours may repeat the price of their hour", () => {
+  const repeated = body({ unix_seconds: times(96), price: times(96).map((_, at) => Math.floor(at / 4)) });
+  assert.equal(
+    ["AT", "CH"].map((zone) => codeOf(readEnergyCharts(repeated, { ...QUERY, zone }))),
+    ["PRICES_SERVICE_INVALID", "prices"],
+  );
+});
+
+test("the prices of a deprecated interface still count, and are marked", () => {
+  assert.equal(readEnergyCharts(body({ deprecated: true }), QUERY), {
+    ...readEnergyCharts(body(), QUERY),
+    isDeprecated: true,
+  });
+  assert.not(readEnergyCharts(body(), QUERY).isDeprecated);
+});
+
 test("refuses prices that are not offered under CC BY 4.0", () => {
   for (const license_info of [
     undefined,

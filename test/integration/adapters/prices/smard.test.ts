@@ -80,6 +80,18 @@ test("refuses nonsense", async () => {
   }
 });
 
+test("refuses a day that repeats each hour's price four times, unless only hours are needed", async () => {
+  const hours = AUTUMN_DAY.prices.filter((_, at) => at % 4 === 0);
+  const repeated = { ...AUTUMN_DAY, prices: hours.flatMap((price) => Array(4).fill(price)) };
+  const weeks = { [AUTUMN_DAY.weekMs]: fileOf(repeated) };
+  assert.equal(await withSmard(weeks, (source) => source.dayAhead(AUTUMN)), {
+    kind: "failed",
+    code: "PRICES_SERVICE_INVALID",
+    why: "sent hourly prices in place of those of the quarter hours",
+  });
+  assert.is((await pricesFrom(weeks, { ...AUTUMN, isHourly: true })).prices.length, 100);
+});
+
 test("has every zone, and is not contacted by a test gateway or past a proxy", () => {
   assert.equal([...SMARD_FILTERS.keys()], [...OPEN_ZONES.keys()]);
   const real = { clock: { trust: "ntp" } };

@@ -92,6 +92,16 @@ test("takes the prices from the second source if the first is down, lacks them o
   }
 });
 
+test("logs that a source's interface is deprecated, and uses its prices", async () => {
+  const { gateway, service } = await fetching();
+  await gateway.start({
+    dayAhead: async (query) => ({ ...(await service.dayAhead(query)), isDeprecated: true }),
+  });
+  await gateway.pass(4);
+  const logged = gateway.log.events.filter(({ event }) => event === "prices.service-deprecated");
+  assert.equal([logged.length, gateway.published(3), gateway.notices()], [1, [3], []]);
+});
+
 test("does not ask the second source if the first has the prices or denies their licence", async () => {
   const { gateway, service } = await fetching();
   await gateway.start(service, { dayAhead: async () => assert.unreachable() as never });
