@@ -33,6 +33,17 @@ const SSH_BLOCK_TEXT = "# edso removes this file while the household has opened 
 const HOME_KEY_FILES = [".ssh/authorized_keys", ".ssh/authorized_keys2"];
 /** @source raspberrypi/rpi-imager, src/customization_generator.h (commit 72ad1179) */
 const CONNECT_SETTINGS = ".config/com.raspberrypi.connect";
+/**
+ * usermod keeps the former /etc/shadow, and cloud-init keeps Imager's settings. Both have the hashes of passwords.
+ *
+ * @source shadow(5), "FILES"; cloud-init's documentation, "Directory layout"
+ */
+const COPIES_OF_HASHES = [
+  "etc/shadow-",
+  ...["user-data.txt", "user-data.txt.i", "cloud-config.txt", "obj.pkl"].map(
+    (name) => `var/lib/cloud/instance/${name}`,
+  ),
+];
 const NO_SHELL = /\/(nologin|false|sync)$/;
 /** A key may follow options. Its data begins with the length of its type, which is AAAA in base64. */
 const KEY = /(?:^|\s)(?:ssh|ecdsa|sk)-\S+\s+(AAAA[A-Za-z0-9+/]+=*)\s*(.*)$/;
@@ -68,6 +79,8 @@ export async function removeLogins(root: string, nowMs: number): Promise<void> {
     usermod(root, account, "--password", "!", ...expiry);
     endSessions(root, account);
   }
+
+  for (const path of COPIES_OF_HASHES) await removePath(join(root, path));
 }
 
 /** Refuses every login and ends the open sessions, but keeps the passwords and keys. */

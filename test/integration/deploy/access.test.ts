@@ -91,6 +91,8 @@ sync:x:4:65534::/bin:/bin/sync
 edso:x:990:990::/var/lib/edso:/usr/sbin/nologin
 installer:x:1000:1000::/home/installer:/bin/bash\n`,
       "etc/shadow": `root:*:20000:0:99999:7:::\nsync:*:20000::::::\nedso:!*:20000::::::\ninstaller:${HASH}:20000:0:99999:7:::\n`,
+      "var/lib/cloud/instances/card/user-data.txt": `passwd: "${HASH}"\n`,
+      "var/lib/cloud/instances/card/sem/config_users_groups": "",
       "etc/group": "root:x:0:\nshadow:x:42:\n",
       "root/.ssh/authorized_keys": `no-port-forwarding,command="echo 'Please log in as installer';exit 142" ${key.line}\n`,
       "home/installer/.ssh/authorized_keys": `# ${key.line}\n${key.line}\n`,
@@ -107,6 +109,7 @@ installer:x:1000:1000::/home/installer:/bin/bash\n`,
     };
     for (const [path, text] of Object.entries(files)) write(path, text);
     const prepare = `chmod 755 . && chown -R 1000:1000 home/installer && chmod 700 home/installer root &&
+      ln -s instances/card var/lib/cloud/instance &&
       chown 0:42 etc/shadow && chmod 640 etc/shadow && systemctl --root=. enable edso-update.timer`;
     execFileSync("sh", ["-c", prepare], { cwd: root, stdio: "pipe" });
 
@@ -339,6 +342,11 @@ test("the household sees and removes all access, and only the card gives it to a
     assert.equal(await ask("remove-logins"), done([], ["0123", "own"]));
     assert.match(read("etc/shadow"), /^root:!:\d+:0:99999:7:::$.*^installer:!:\d+:0:99999:7::1:$/ms);
     assert.equal(fs.readdirSync(join(root, "home/installer/.ssh")), []);
+    const withHash = fs
+      .readdirSync(root, { recursive: true, withFileTypes: true })
+      .flatMap((entry) => (entry.isFile() ? join(entry.parentPath, entry.name) : []))
+      .filter((path) => fs.readFileSync(path).includes(HASH));
+    assert.equal([withHash, fs.readdirSync(join(root, "var/lib/cloud/instance"))], [[], ["sem"]]);
     assert.equal([read("home/installer/notes.txt"), fs.statSync(join(root, "etc/shadow")).gid], ["kept", 42]);
     assert.equal([trustedKeys(root).length, fs.readdirSync(dirname(join(root, TIMER))).length], [2, 1]);
 
