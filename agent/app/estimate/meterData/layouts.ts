@@ -30,7 +30,11 @@ export type Quantity = {
   readonly isBehindMeter?: boolean | undefined;
 };
 
-export type ValueColumn = Quantity & { readonly at: number; readonly substituteAt?: number | undefined };
+export type ValueColumn = Quantity & {
+  readonly at: number;
+  readonly substituteAt?: number | undefined;
+  readonly unsharedAt?: number | undefined;
+};
 
 /** The columns in which each row says what its values measure. */
 export type Registers = {
@@ -115,6 +119,7 @@ function columnsOf(
   wanted: readonly (Pick<Quantity, "flow" | "isBehindMeter"> & {
     readonly at: number;
     readonly substituteAt?: number;
+    readonly unsharedAt?: number;
   })[],
 ): readonly ValueColumn[] {
   return wanted
@@ -181,7 +186,12 @@ function utilityLayout(utility: Utility, headings: readonly string[], find: Find
     timeAt: utility.time.map(find),
     columns: columnsOf(
       headings,
-      utility.values.map(([heading, flow]) => ({ at: find(heading), flow, substituteAt })),
+      utility.values.map(([heading, flow]) => ({
+        at: find(heading),
+        flow,
+        substituteAt,
+        unsharedAt: find(utility.unshared?.[flow]),
+      })),
     ),
     meterAt: find(utility.meter),
     statusAt: find(utility.status),

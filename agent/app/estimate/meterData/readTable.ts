@@ -204,7 +204,7 @@ function marksNotes(table: MeterTable, marks: Marks, timed: Timed | undefined): 
   ];
 }
 
-function rowNotes({ estimated, skipped }: TableRows, timed: readonly Timed[]): readonly string[] {
+function rowNotes({ estimated, shared, skipped }: TableRows, timed: readonly Timed[]): readonly string[] {
   const timelines = timed.map(({ timeline }) => timeline);
   const counters = [...new Set(timed.flatMap((one) => one.counters))].map(quoted);
   const empty = timed.flatMap(({ columns }) =>
@@ -227,6 +227,8 @@ function rowNotes({ estimated, skipped }: TableRows, timed: readonly Timed[]): r
       `These columns have no values, and add nothing: ${listed(empty.map(({ heading }) => quoted(heading)))}.`,
     duplicates > 0 && `Repeated rows count once (${counted(duplicates, "row")}).`,
     estimated > 0 && `The utility estimated the values in ${counted(estimated, "row")}.`,
+    shared > 0 &&
+      `An energy community has already shared energy in ${counted(shared, "row")}, so only the rest counts. To count all of it, name the file's columns with --end-column, and --import-column or --export-column.`,
     skipped.length > 0 &&
       `Rows that are not readings of electricity were skipped (line ${listed(skipped.map(String))}).`,
   ].filter((note) => note !== false);

@@ -41,6 +41,8 @@ export type TableRows = Series<Group> & {
   readonly seriesLayout: SeriesLayout;
   /** The number of rows in which the utility estimated the value. */
   readonly estimated: number;
+  /** The number of rows of which an energy community has shared a part. */
+  readonly shared: number;
 };
 
 /**
@@ -54,6 +56,7 @@ export async function tableRows(table: MeterTable, options: ReadOptions): Promis
   const seriesLayout = seriesLayoutOf(table, options);
   const uncounted: number[] = [];
   let estimated = 0;
+  let shared = 0;
 
   const series = await readSeries(table, seriesLayout, (row) => {
     const group = groupOf(row);
@@ -61,6 +64,7 @@ export async function tableRows(table: MeterTable, options: ReadOptions): Promis
     if (group === null) uncounted.push(row.line);
     const hasSubstitute = group ? addValues(group, row, status, numbers) : false;
     if (hasSubstitute || ESTIMATED.test(status)) estimated += 1;
+    if (group?.columns.some((column) => isShared(row.cells, column))) shared += 1;
     return group ?? null;
   });
   checkSeparators(table.file, numbers);
@@ -68,7 +72,7 @@ export async function tableRows(table: MeterTable, options: ReadOptions): Promis
   for (const { columns, rowCount } of series.groups.keys())
     for (const column of columns) column.values = column.values.subarray(0, rowCount);
   const skipped = [...new Set([...series.skipped, ...uncounted])].sort((one, other) => one - other);
-  return { ...series, skipped, seriesLayout, estimated };
+  return { ...series, skipped, seriesLayout, estimated, shared };
 }
 
 /** An estimate bills nobody, so it accepts repeated rows, and takes consecutive days as evidence. */
@@ -100,11 +104,17 @@ function hasValue(cells: readonly string[], { columns }: Layout): boolean {
   );
 }
 
+/** What an energy community has shared was neither bought from the supplier nor sold to it, so it cannot be saved again. */
+function isShared(cells: readonly string[], { at, unsharedAt = -1 }: ValueColumn): boolean {
+  return unsharedAt >= 0 && /^\d/.test(cells[unsharedAt] ?? "") && cells[unsharedAt] !== cells[at];
+}
+
 /** Adds a row's numbers to its columns, and returns true if one of them is a substitute value. */
 function addValues(group: Group, { cells, line }: Row, status: string, numbers: NumberReader): boolean {
   let isSubstitute = false;
   for (const column of group.columns) {
-    const { at, substituteAt = -1, unit } = column;
+    const { substituteAt = -1, unsharedAt = -1, unit } = column;
+    const at = isShared(cells, column) ? unsharedAt : column.at;
     const hasSubstitute = !cells[at] && /^\d/.test(cells[substituteAt] ?? "");
     const text = cells[hasSubstitute ? substituteAt : at] || (NO_CONSUMPTION.test(status) ? "0" : "");
     isSubstitute ||= hasSubstitute;
@@ -177,12 +187,13 @@ function columnsOf(
         `the column ${quoted(column.heading)} names no unit`,
         "add --unit with Wh, kWh, W or kW",
       );
-    const { at, substituteAt, heading, flow, home, isBehindMeter } = { ...column, ...quantity };
+    const { at, substituteAt, unsharedAt, heading, flow, home, isBehindMeter } = { ...column, ...quantity };
     const hasStatedUnit = quantity.unit !== undefined;
     // Columns that are built by one literal share their shape, which keeps the loops over them fast.
     columns.push({
       at,
       substituteAt,
+      unsharedAt,
       heading,
       flow,
       home,

@@ -28,6 +28,8 @@ export type Utility = {
   readonly meter?: RegExp;
   /** A column whose value replaces an empty one. */
   readonly substitute?: RegExp;
+  /** A column with the part of the value that an energy community has not shared. It is empty outside a community. */
+  readonly unshared?: Readonly<Partial<Record<Flow | "net", RegExp>>>;
   /** A column that tells whether the utility estimated a value, or whether an empty value means zero. */
   readonly status?: RegExp;
   /** A column that tells whether a row is for electricity or for gas. */
@@ -57,6 +59,7 @@ export const UTILITIES: readonly Utility[] = [
       [/^(gemessene)?einspeisungk?wh?$/, "made"],
     ],
     substitute: /^ersatzwert/,
+    unshared: { used: /^restnetzbezugk?wh?$/, made: /^gemeinschafts\w{1,2}berschussk?wh?$/ },
   },
   {
     format: "fluvius",

@@ -160,6 +160,26 @@ test("Netz NÖ's times mark the end, and a home's import and export files are jo
   );
 });
 
+test("what an energy community has already shared does not count, unless the columns are named", async () => {
+  const files = {
+    "a-Verbrauch.csv": csv(
+      "Messzeitpunkt;Verbrauch (kWh);Qualität;Restnetzbezug (kWh);Qualität EG;Eigendeckung (kWh);Ideeller Anteil (kWh);",
+      "01.02.2026 00:15;0,500000;L1;;;;;",
+      "01.02.2026 00:30;0,700000;L1;0,200000;L1;0,500000;0,900000;",
+    ),
+    "a-Einspeisung.csv": csv(
+      "Messzeitpunkt;Einspeisung (kWh);Qualität;Gemeinschaftsüberschuss (kWh);Qualität EG;Eigendeckung Teilnehmer (kWh);",
+      "01.02.2026 00:15;0,030000;L1;0,030000;L1;0,000000;",
+      "01.02.2026 00:30;0,400000;L1;0,000000;L2;0,400000;",
+    ),
+  };
+  const view = await estimateOf(files);
+  assert.is(summary(view), "2026-02-01 00:00 to 2026-02-01 00:30: a 700/30");
+  for (const { notes } of view.files) assert.match(notes.join(), "already shared energy in 1 row");
+  const columns = ["--end-column", "Messzeitpunkt", "--import-column", "Verbrauch (kWh)"];
+  assert.match(await read(files, "a=a-Verbrauch.csv", ...columns), "a 1200/0");
+});
+
 test("files with the same name in different folders are different homes", async () => {
   const text = csv("Messzeitpunkt;Verbrauch (kWh)", "01.02.2026 00:15;1", "01.02.2026 00:30;1");
   const view = await estimateOf({ "x/verbrauch.csv": text, "y/data.csv": text, "z/data.csv": text });
