@@ -55,6 +55,8 @@ export type StatementRow = {
   readonly status: RowStatus;
   /** The name of the other party: the payer, or the payee of money going out. */
   readonly payer: string;
+  /** The name of the statement's own holder, if the row names nobody else. */
+  readonly holder?: string;
   /** The IBANs that the row names, among which is the other party's. */
   readonly ibans?: readonly string[];
   /** The text that the payer wrote. */
@@ -111,6 +113,8 @@ export type StatementOptions = {
   /** The limit for the file, and for what an archive unpacks to. The default is {@link MAX_STATEMENT_BYTES}. */
   readonly maxBytes?: number | undefined;
   readonly dateOrder?: DateOrder | undefined;
+  /** The name of the bank account's holder. */
+  readonly holder?: string | undefined;
   /** The encoding, if the user has named it. */
   readonly encoding?: Encoding | undefined;
   /** What the user says about the columns. It is applied on top of a kept mapping. */

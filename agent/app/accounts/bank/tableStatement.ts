@@ -40,6 +40,8 @@ type Readers = {
   readonly currency: string | null;
   /** True if the reference is divided into numbered columns of a fixed length. */
   readonly isDivided: boolean;
+  /** The name of the bank account's holder, as `plainHeading` gives it. */
+  readonly holder: string;
 };
 
 /**
@@ -64,6 +66,7 @@ export function* tableStatement(
     mapping,
     currency: headingsOf("amount", "credit", "debit").map(currencyIn).find(Boolean) ?? null,
     isDivided: headingsOf("reference").some((heading) => /^vwz\d/.test(plainHeading(heading))),
+    holder: plainHeading(options.holder ?? ""),
   };
 
   const rows = yield* mapPausably(cells, (row) => rowOf(row, readers), { isProgress: true });
@@ -161,8 +164,6 @@ function rowOf(cells: Cells, readers: Readers): StatementRow {
   const written = [...new Set(text("reference"))];
   const sepa = splitSepaText(readers.isDivided ? joinFields(written) : written.join(" "));
   const original = readers.amount(value("original-amount"));
-  const payer = oneLine(...text("payer"));
-  const payee = oneLine(...text("payee"));
   // Some banks write a word such as `Pending` in place of the date.
   const undated = "value" in date ? null : statusOf(value("date"));
   return {
@@ -178,7 +179,7 @@ function rowOf(cells: Cells, readers: Readers): StatementRow {
         : { column: "date", ...date },
     currency: currencyOf(value("currency")) ?? readers.currency,
     status: undated?.kind === "not-final" ? undated : statusOf(value("status"), readers.mapping?.finalValues),
-    payer: "value" in amount && amount.value < 0n ? payee || payer : payer || payee,
+    ...partyOf(cells, "value" in amount && amount.value < 0n, readers),
     ...ibansIn(cells.all),
     reference: sepa.reference,
     details: oneLine(...text("details"), sepa.details),
@@ -186,6 +187,22 @@ function rowOf(cells: Cells, readers: Readers): StatementRow {
     isReturn: false,
     originalAmount: "value" in original ? sizeOf(original.value) : sepa.originalAmount,
   };
+}
+
+/** Some banks have one column for the other party of all rows, and call it the payer or the payee. */
+function partyOf(
+  { text }: Cells,
+  isDebit: boolean,
+  { holder }: Readers,
+): Pick<StatementRow, "payer" | "holder"> {
+  const own = text(isDebit ? "payee" : "payer");
+  const other = oneLine(...text(isDebit ? "payer" : "payee"));
+  const payer = oneLine(...own);
+  if (payer !== "" || other === "") return { payer };
+
+  // A payout may go to the holder's own household, so the name alone decides only for money that came in.
+  const isHolder = own.length > 0 || (!isDebit && holder !== "" && plainHeading(other) === holder);
+  return isHolder ? { payer: "", holder: other } : { payer: other };
 }
 
 function signedAmount({ value }: Cells, { amount: read, mapping }: Readers): Parsed<bigint> {

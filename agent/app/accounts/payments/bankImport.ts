@@ -16,6 +16,7 @@ import type { Statement } from "../bank/statement.ts";
 import { BillingError } from "../billingError.ts";
 import { closedYearNotes } from "../books/closedYears.ts";
 import { earliestDay } from "../books/movement.ts";
+import { accountHolderOf } from "../document/paymentTerms.ts";
 import { type BankRecordsPlan, planBankRecords, readBankRecords } from "./bankRecords.ts";
 import { type ImportPlan, type ImportTerms, recordedBookings } from "./importPlan.ts";
 import { readNamedBatches } from "./orderRows.ts";
@@ -51,6 +52,7 @@ export async function openBankImport(
     ...options,
     name,
     currency: accounting.settings.currency,
+    holder: accountHolderOf(accounting.settings),
     keptMappings: kept.mappings,
   });
   const statement = await withPauses(reading, onProgress);

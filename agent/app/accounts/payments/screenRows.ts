@@ -180,8 +180,9 @@ function faulty(reason: SkipReason, column: string, message: string, fix: string
 function idMaker(): (row: StatementRow) => string {
   const counts = new Map<string, number>();
   const encoder = new TextEncoder();
-  return ({ date, amount, payer, reference, account, status }) => {
-    const texts = [payer, reference, account].map((text) =>
+  return ({ date, amount, payer, holder = "", reference, account, status }) => {
+    // The stored answers refer to ids that include the name in a row, whoever has it.
+    const texts = [payer || holder, reference, account].map((text) =>
       text.normalize().replace(/\s/g, "").toLowerCase(),
     );
     const content = [date, amount, status.kind === "not-final", ...texts].join("\n");

@@ -138,7 +138,19 @@ test("the other party is the payee of money going out, and otherwise the payer",
     "-5;A;",
     "x;A;B",
   ]);
-  assert.is(rows.map(({ payer }) => payer).join(""), "ABABAA");
+  assert.is(rows.map(({ payer }) => payer).join(), "A,B,A,,,A");
+});
+
+test("a single column of names has the other party, unless it names the account's holder as the payee", () => {
+  const rows = rowsOf("Betrag;Empfänger", ["5;Ada", "5;EEG SONNE", "-5;EEG Sonne"], { holder: "EEG Sonne" });
+  assert.equal(
+    rows.map(({ payer, holder }) => [payer, holder]),
+    [
+      ["Ada", undefined],
+      ["", "EEG SONNE"],
+      ["EEG Sonne", undefined],
+    ],
+  );
 });
 
 test("a row's currency, original amount and texts come from their columns", () => {

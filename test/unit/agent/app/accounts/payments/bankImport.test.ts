@@ -47,7 +47,7 @@ const recordsPlan = ({ rows = [], balances = [], statement = [], read = [], adde
 function open({ dataDirectory, change }, file, { terms = {}, changes = [], ...options } = {}) {
   const accounting = {
     dataDirectory,
-    settings: { currency: "EUR", changes },
+    settings: { currency: "EUR", issuer: "", changes },
     importTerms: async () => ({ ...TERMS, ...terms }),
     planPayments: (_, __, { action, stage }) => ({ commit: () => change(action, stage) }),
   };

@@ -6,6 +6,7 @@ import {
   entryOf,
   outcomes,
   paid,
+  planOf,
   referenceOf,
   refusalOf,
   TERMS,
@@ -28,6 +29,14 @@ test("a table with both parties' accounts is the issuer's if either of them is",
   assert.equal(outcomes(withParties(ADA, TERMS.ownIban)), ["payment 0005 31"]);
   assert.equal(outcomes(withParties(TERMS.ownIban, ADA)), ["payment 0005 31"]);
   assert.match(refusalOf(withParties(ADA, OTHER)), "BANK_OTHER_ACCOUNT");
+});
+
+test("a row that names only the account's holder has no payer, and keeps the id of its stored answer", () => {
+  const rowOf = (payer, payee) =>
+    planOf(
+      `Buchungstag;Betrag;Auftraggeber;Empfänger;Verwendungszweck\n10.12.2026;31,00;${payer};${payee};Strom\n`,
+    ).rows[0];
+  assert.equal([rowOf("", "EEG Sonne").payer, rowOf("", "EEG Sonne").id], ["", rowOf("EEG Sonne", "").id]);
 });
 
 test("a column that was taken for the statement's account can be ignored", () => {
