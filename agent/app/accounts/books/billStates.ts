@@ -50,6 +50,12 @@ export function isPaidInFull(books: AccountBooks, number: number): boolean {
   return billStateOf(books, number, false).state === "settled" && !books.items.some(isOpen);
 }
 
+/** Returns true if no credit that a bill states is open, because it was paid out or set off against later bills. */
+export function isCreditSettled(books: AccountBooks, number: number): boolean {
+  const isOpen = ({ bill, openCents }: OpenItem) => openCents < 0 && (bill ?? 0) <= number;
+  return billStateOf(books, number, false).state === "settled" && !books.items.some(isOpen);
+}
+
 /** Returns the open items that the recipient should have transferred before today. */
 export function overdueItems(books: AccountBooks, hasMandate: boolean, today: string): readonly OpenItem[] {
   return books.items.filter(({ bill, isBilled, openCents, date, dueDate }) => {

@@ -6,7 +6,7 @@ import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { inGroupsOfFour } from "../../../input/bankIdentifiers.ts";
 import { billMessages } from "../bills/billMessages.ts";
 import { contentOf, type Fact } from "../document/billContent.ts";
-import type { BillDocument } from "../document/billDocument.ts";
+import { type BillDocument, openCents } from "../document/billDocument.ts";
 import { accountHolderOf } from "../document/paymentTerms.ts";
 
 export type MailText = Readonly<Record<"subject" | "text", string>>;
@@ -16,6 +16,7 @@ const EN = {
   attached: (period: string) => `Your statement for ${period} is attached as a PDF.`,
   replaces: (number: string) => `It replaces bill ${number}.`,
   paid: "This bill has already been paid. Please do not pay it again.",
+  paidOut: "Your credit has already been paid out, or set off against other bills.",
   reminder: "Payment reminder",
   overdue: "We have not yet received your payment for the following:",
   item: (number: string, day: string) => `Bill ${number}, due on ${day}`,
@@ -34,6 +35,7 @@ const DE: typeof EN = {
   attached: (period) => `im Anhang finden Sie Ihre Abrechnung für ${period} als PDF.`,
   replaces: (number) => `Sie ersetzt die Rechnung ${number}.`,
   paid: "Diese Rechnung ist bereits bezahlt. Bitte zahlen Sie sie nicht noch einmal.",
+  paidOut: "Ihr Guthaben ist bereits ausgezahlt oder mit anderen Rechnungen verrechnet.",
   reminder: "Zahlungserinnerung",
   overdue: "für Folgendes haben wir noch keine Zahlung erhalten:",
   item: (number, day) => `Rechnung ${number}, fällig am ${day}`,
@@ -59,7 +61,9 @@ export function billMailText(bill: BillDocument, isPaid: boolean): MailText {
     [t.attached(w.span(bill)), bill.replaces ? t.replaces(w.numbered(bill.replaces.number)) : ""]
       .join(" ")
       .trim(),
-    ...(isPaid ? [t.paid] : [payment?.text ?? "", factLines(payment?.facts ?? [])]),
+    ...(isPaid
+      ? [openCents(bill) < 0 ? t.paidOut : t.paid]
+      : [payment?.text ?? "", factLines(payment?.facts ?? [])]),
     [t.closing, ...issuer].join("\n"),
   ]);
   return { subject: `${name}, ${w.span(bill)}`, text };
@@ -83,9 +87,9 @@ export function reminderText(
   const w = billMessages(style);
   const t = MAIL_TEXTS[style.language];
   const { iban, bic } = settings;
-  const itemFacts = items.map(({ bill, dueDate, openCents }): Fact => {
+  const itemFacts = items.map(({ bill, dueDate, openCents: open }): Fact => {
     const day = dueDate && w.calendar(dueDate, { dateStyle: "medium" });
-    return [bill !== null && day !== null ? t.item(w.numbered(bill), day) : t.earlier, w.money(openCents)];
+    return [bill !== null && day !== null ? t.item(w.numbered(bill), day) : t.earlier, w.money(open)];
   });
   const text = paragraphs([
     t.greeting(name),

@@ -14,7 +14,13 @@ import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import { msg } from "../../../input/message.ts";
 import { type Accounting, todayOf } from "../accounting.ts";
-import { isPaidInFull, newestBill, overdueItems, transferCents } from "../books/billStates.ts";
+import {
+  isCreditSettled,
+  isPaidInFull,
+  newestBill,
+  overdueItems,
+  transferCents,
+} from "../books/billStates.ts";
 import { openSum } from "../books/openItems.ts";
 import { readBooks } from "../books/readBooks.ts";
 import { type BillDocument, openCents } from "../document/billDocument.ts";
@@ -112,7 +118,8 @@ async function billDrafts(accounting: Accounting, period: Period): Promise<reado
   return bills.map((bill) => {
     const own = books.get(bill.account);
     const asked = bill.isCarriedForward ? 0 : openCents(bill);
-    const isPaid = asked > 0 && own !== undefined && isPaidInFull(own, Number(bill.number));
+    const isSettled = asked > 0 ? isPaidInFull : isCreditSettled;
+    const isPaid = asked !== 0 && own !== undefined && isSettled(own, Number(bill.number));
     return {
       key: `bill-${bill.number}`,
       account: bill.account,

@@ -3,6 +3,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import {
   billStateOf,
+  isCreditSettled,
   isPaidInFull,
   newestBill,
   overdueItems,
@@ -144,6 +145,20 @@ test("one cent that is brought forward keeps a bill from being paid in full, and
 
 test("a credit note that is not paid out yet is not paid in full", () => {
   assert.not(isPaidInFull(booksOf([monthlyBill(1, -500)]), 1));
+});
+
+test("a credit is settled once all of it is paid out, or set off against a later bill", () => {
+  const credit = monthlyBill(1, -555);
+  const cases = [
+    booksOf([credit]),
+    booksOf([credit], [movement("refund", 500, "2027-02-05")]),
+    booksOf([credit], [movement("refund", 555, "2027-02-05")]),
+    booksOf([credit, monthlyBill(2, 2_000, { openingCents: -555 })]),
+  ];
+  assert.equal(
+    cases.map((books) => isCreditSettled(books, 1)),
+    [false, false, true, true],
+  );
 });
 
 test.run();

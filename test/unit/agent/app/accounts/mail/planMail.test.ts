@@ -84,7 +84,7 @@ test("each bill but the house's is listed with what it still asks for", () => {
     billOf(2),
     billOf(3, 1),
     billOf(4, -300),
-    billOf(5),
+    billOf(5, -555),
     billOf(6, 1_000, { isCarriedForward: true }),
   ];
   const movements = [
@@ -101,10 +101,14 @@ test("each bill but the house's is listed with what it still asks for", () => {
           [1, 1_000, "to1@example.org", true],
           [2, 0, "to2@example.org", true],
           [3, 0, "to3@example.org", true],
-          [4, -300, null, false],
-          [5, 1_000, null, false],
+          [4, 0, null, false],
+          [5, -555, null, false],
           [6, 0, null, false],
         ],
+      );
+      assert.equal(
+        (await rows(BILLS)).flatMap(({ bill, text }) => (text.includes("already been paid out") ? bill : [])),
+        [4],
       );
     },
   );
