@@ -1,20 +1,37 @@
 /**
- * Marks the messages that the accounts screens can show, so that the web server can word them in the user's language.
+ * Marks the messages that the accounts screens can show, so that the web server can word them for their reader.
  *
  * @source docs/contributing/translations.md, "Messages from the server"
  */
 
-/** Returns a template's text in the language of the current request, or undefined for English. */
-type Translator = (parts: readonly string[], values: readonly unknown[]) => string | undefined;
+/** A decimal, a local day or time, an English word, or the key of a billing detail or of one of its choices. */
+export type ValueFormat = "number" | "day" | "term" | "label";
 
-let translator: Translator | undefined;
+/** How the screen of the current request words things. */
+export type Wording = {
+  message(parts: readonly string[], values: readonly unknown[]): string;
+  value(format: ValueFormat, text: string): string;
+  money(decimal: string, currency: string | null): string;
+};
 
-/** Words a message. Its language depends on the request, so never store, log or inspect the result. */
+let currentWording = (): Wording | undefined => undefined;
+
+/** Words a message. The result depends on the request, so never store, log or inspect it. */
 export function msg(parts: TemplateStringsArray, ...values: readonly unknown[]): string {
-  return translator?.(parts, values) ?? String.raw({ raw: parts }, ...values);
+  return currentWording()?.message(parts, values) ?? String.raw({ raw: parts }, ...values);
 }
 
-/** Only the web server sets a translator, so commands and the agent always use English. */
-export function setTranslator(given: Translator): void {
-  translator = given;
+/** Words a value whose format its message cannot know. */
+export function msgValue(format: ValueFormat, text: string): string {
+  return currentWording()?.value(format, text) ?? text;
+}
+
+/** Words an amount or a price with all of its decimal places. A screen adds the currency. */
+export function msgMoney(decimal: string, currency: string | null): string {
+  return currentWording()?.money(decimal, currency) ?? decimal;
+}
+
+/** Only the web server sets this, so commands and the agent use the messages as they are written. */
+export function setWording(given: typeof currentWording): void {
+  currentWording = given;
 }

@@ -85,12 +85,12 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
         await does("All bills are paid.", "Balances");
         assert.is(count, 21);
         await does("Record it for this account instead", "No. 2", "Undo");
-        await does("recorded: 14.88 from account 0001", [
+        await does("A payment of €14.88 from account 0001 (Anna Example)", [
           "Record it for this account instead",
           { option: "0001" },
         ]);
         await does("corrected payments", "Undo");
-        await does("recorded: 14.88 from account 0002", "Undo");
+        await does("A payment of €14.88 from account 0002 (Ben Example)", "Undo");
         await does("undone by no.", "Undo");
         await does("All bills are paid.", "Balances");
         await withMailServer((mail) => sendBill(tab, mail));
@@ -110,9 +110,12 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
         await tab.press("Report for the operator");
         assert.match(await readFile(await tab.saveDownload(directory), "utf8"), "0002 Ben Example");
         await does("of 1 issued bill have changed", "Import the values", "Preview the bills");
-        await does("for your decision", "Preview the corrections");
+        assert.equal(await tab.page.getByRole("button", { name: /correct|replace/i }).count(), 1);
+        await does("for your decision", "Correct the bills from");
         await tab.does(["Period", { option: "Another period" }], ["Period", { option: "August" }]);
-        await tab.sees("Bill 2 of account 0002 no longer matches its inputs");
+        await tab.sees(
+          "Bill 2 of account 0002 (Ben Example) no longer matches its inputs: its total changes by −€0.48",
+        );
         await does("for your decision", "Correct the bills from");
         assert.is(await tab.page.getByLabel("Last day").inputValue(), "2026-08-31");
         await does("replaces no. 2", "Save the decision");
@@ -120,7 +123,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
         await does("to pay out", "Balances");
         await tab.sees("0.48");
         await does("is no longer charged", "No. 3", "Cancel this bill");
-        await does("bill 3 is cancelled", "Undo");
+        await does("Bill 3 is cancelled", "Undo");
         await does("14.88", "Balances");
         await does("is cancelled, so its time is not charged", "Bills");
         await does(
@@ -151,12 +154,12 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
 async function splitRowAndCloseYear(does, statement): Promise<void> {
   await does("No account matches.", "Payments", ["Bank statement", statement]);
   await does("The rows are stored.", "Keep the rows");
-  await does("are unassigned: 93.00", "Balances", "Check the accounts");
+  await does("are unassigned: €93.00", "Balances", "Check the accounts");
   await does("€93.00 is unassigned.", "Bank rows");
   await does("The row of €93.00", "Assign", ["Account", { option: "0001" }], ["Amount", "62,00"]);
-  await does("31.00 booked on 2026-09-20 belongs to no account", "Review the assignment");
+  await does("2026 belongs to no account", "Review the assignment");
   await does(
-    "recorded: 31.00 from account 0002",
+    "A payment of €31.00 from account 0002 (Ben Example)",
     "Add an account",
     ["Account 2", { option: "0002" }],
     "Review the assignment",

@@ -63,7 +63,7 @@ test("the other bills are issued while two wait, and each doubt is decided on th
     );
     await german.sees("2 Rechnungen ausstellen");
     await german.does("Salden", "Änderungen");
-    await german.sees("4,20 auf der Rechnung von Konto 0004");
+    await german.sees("4,20\u00a0€ auf der Rechnung von Konto 0004 (");
   }).finally(() => browser.close());
 });
 

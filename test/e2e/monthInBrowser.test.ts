@@ -332,7 +332,7 @@ async function checkSettled(tab: Tab, gateway: MonthGateway): Promise<void> {
   await does(tab, "Balances");
   await shows(tab, "All bills are paid.");
   await does(tab, "Check the accounts");
-  await shows(tab, "are unassigned: -480.00 booked on");
+  await shows(tab, "are unassigned: −€480.00 booked on");
   const journal = Buffer.from(await download(tab, gateway, "Journal for an accountant"));
   assert.match(hledger(journal.toString(), "balance"), "Assets:Bank");
   await tab.go(`${url}/#/accounts/meters`);

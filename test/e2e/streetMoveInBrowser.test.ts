@@ -42,7 +42,7 @@ test("a treasurer enters the day of a move from the checklist, and a German one 
       const german = await browser.open(`${page.url}/#/accounts/people/0007`, PHONE, { locale: "de-DE" });
       await german.does(["Passwort", PASSWORD], "Anmelden", "Tag des Umzugs");
       await german.does(["Erster Tag des neuen Haushalts", "2026-01-01"], "Umzug prüfen");
-      await german.sees("Konto 0006 ist erst am");
+      await german.sees("Konto 0006 (dep6) ist erst am");
       assert.equal(await pageFlaws(german), []);
     }).finally(() => browser.close());
   }));

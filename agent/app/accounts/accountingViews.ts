@@ -72,7 +72,7 @@ export type BillsPreview = {
   };
   /** What the grid operator has allocated to a community in the period, and how much of it is on these bills. */
   readonly allocation?: Readonly<Record<"boughtWh" | "soldWh" | "billedBoughtWh" | "billedSoldWh", number>>;
-  /** What the bills charge beyond the energy of the period: fees, adjustments, and amounts for other periods. */
+  /** What the period's own bills charge beyond its energy: fees, adjustments, and changes of earlier bills. */
   readonly otherCents: number;
   /** The numbers of the new bills for a time that was left out before, or that follows a corrected balance. */
   readonly otherPeriods: readonly number[];

@@ -73,9 +73,11 @@ export async function planDetails(
   } catch (error) {
     const [fault] = error instanceof ConfigError ? error.faults : [];
     if (fault === undefined) throw error;
+
+    const field = fieldOf(fault.key, details);
     throw new EntryError("ENTRY_INVALID", {
-      field: fieldOf(fault.key, details),
-      why: msg`the setting ${fault.key} ${fault.message}`,
+      field,
+      why: msg`the setting ${field} ${fault.message}`,
     });
   }
 }
@@ -163,7 +165,7 @@ async function planText(
     change.files.set(BILL_FILE_NAME, after);
   };
   return {
-    preview: action.values.flatMap(settingChangeTexts),
+    preview: action.values.flatMap((one) => settingChangeTexts(one, accounting.settings)),
     commit: () => accounting.change(action, stage),
   };
 }

@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import type { Progress } from "../../app/accounts/accounting.ts";
 import type { JobRefusal, JobView } from "../../web/accounts/accountsViews.ts";
 import { type Answer, askHousehold, post, postFile } from "../gateway.ts";
-import { language } from "../shared/locale.ts";
+import { locale } from "../shared/locale.ts";
 
 export const ACCOUNTS_API = "/page/v1/accounts";
 
@@ -46,7 +46,10 @@ export async function runJob<Result>(
   onProgress: (progress: Progress) => void,
   id?: string,
 ): Promise<Finished<Result>> {
-  const first = await post<JobView<Result>>(`${ACCOUNTS_API}/${action}?language=${language}`, asked);
+  const first = await post<JobView<Result>>(
+    `${ACCOUNTS_API}/${action}?language=${encodeURIComponent(locale)}`,
+    asked,
+  );
   return followJob(
     resultOf(first.kind === "lost" && id !== undefined ? await poll<Result>(id) : first),
     onProgress,

@@ -30,6 +30,11 @@ export function money(cents: number): string {
   return moneyIn(cents / 10 ** digits, digits, currency);
 }
 
+/** Formats what a bill asks for. A credit is named as one, and not shown as a negative payment. */
+export function dueText(cents: number): string {
+  return cents < 0 ? t.bills.credit(money(-cents)) : money(cents);
+}
+
 /** Formats the stored number of an issued bill as the bill shows it. */
 export function billNumber(number: number | string): string {
   return printedNumber(latestAccounts.value?.numbering ?? {}, number);

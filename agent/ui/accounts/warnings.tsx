@@ -7,9 +7,12 @@ import { withManualLinks } from "../shared/manualLinks.tsx";
 const QUOTED = /`([^`]+)`/;
 
 export function Notes({ texts }: { readonly texts: readonly string[] }): VNode[] {
-  return texts.map((text) => (
-    <p>{withMarkup(text.replace(/^(?!edso|docs|\S+\.\w)./, (first) => first.toUpperCase()))}</p>
-  ));
+  return texts.map((text) => <p>{withMarkup(asSentence(text))}</p>);
+}
+
+/** Begins a message with a capital letter, unless its first word is a name that has none. */
+export function asSentence(text: string): string {
+  return text.replace(/^(?!edso|docs|\S+\.\w)./, (first) => first.toUpperCase());
 }
 
 /** Shows a message with quotation marks in place of backticks, and with links to the manual. */

@@ -34,7 +34,7 @@ import type { AccountsState, Download, Review } from "./accountsViews.ts";
 import { Changes } from "./changes.ts";
 import { prepareDownload } from "./downloads.ts";
 import { inPercent, Jobs, type Report } from "./jobs.ts";
-import { inLanguage } from "./language.ts";
+import { inLanguage, withAccountNames } from "./language.ts";
 import { testMail } from "./mailRequests.ts";
 import type { Uploads } from "./plannedChange.ts";
 import { serveUpload } from "./uploads.ts";
@@ -42,7 +42,11 @@ import { serveUpload } from "./uploads.ts";
 /** Enough for the answers to a few thousand questions about a bank file. */
 const MAX_REQUEST_BYTES = 262_144;
 
-export function accountsRoutes(host: AccountsHost, base: string): Hono {
+export function accountsRoutes(given: AccountsHost, base: string): Hono {
+  const host: AccountsHost = {
+    ...given,
+    take: (report, act) => given.take(report, (open) => withAccountNames(open, () => act(open))),
+  };
   const app = new Hono().basePath(base);
   const jobs = new Jobs(host.logger);
   // This comes first, so that nobody else can make the server read a large body.

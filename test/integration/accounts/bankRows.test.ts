@@ -214,7 +214,7 @@ test("a closed year's journal stays, and later corrections are booked in the ope
   withAccounts(async ({ clock, statement, books, balances, refused, undoLast }) => {
     await statement("2026-12-20,31.00,Anna Example,Strom 0001");
     assert.match(await refused("close 2027"), "BOOKS_YEAR");
-    assert.match(await books("close 2026 --yes"), "the imported statements end on 2026-12-20");
+    assert.match(await books("close 2026 --yes"), "the imported statements have no row after 2026-12-20");
     assert.match(await refused("close 2025"), "already closed");
 
     assert.match(await books("undo payment-1.1 --to 2 --yes"), "closed year on 2027-01-01");

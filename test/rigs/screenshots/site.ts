@@ -79,7 +79,7 @@ async function undoPayment(manager: Tab): Promise<void> {
     .getByRole("link", { name: /^Undo \d/ })
     .first()
     .click();
-  await manager.sees("reversed: 20.00");
+  await manager.sees("The payment of €20.00");
   await manager.press("Undo");
   await manager.sees("undone by no.");
 }

@@ -4,7 +4,12 @@ import { openItemsOf } from "../../../agent/app/accounts/books/openItems.ts";
 import { centsIn } from "../../../agent/app/accounts/document/billDocument.ts";
 import { parseBillSettings } from "../../../agent/config/policy/billSettings.ts";
 
-export const ITEM_TERMS = { settings: { changes: [] }, round: centsOf, today: "2027-06-20", digits: 2 };
+export const ITEM_TERMS = {
+  settings: { changes: [], currency: "EUR", digits: 2 },
+  round: centsOf,
+  today: "2027-06-20",
+  digits: 2,
+};
 export const OWN_IBAN = "DE89370400440532013000";
 
 export function settingsOf(more = {}) {

@@ -14,7 +14,7 @@ import type { BillsPreview } from "../accountingViews.ts";
 import { centsIn, openCents } from "../document/billDocument.ts";
 import { TreasuryError } from "../street/treasuryError.ts";
 import { isLedgerLine } from "./lineOrigin.ts";
-import type { Run } from "./planRun.ts";
+import type { Run, RunBill } from "./planRun.ts";
 
 export type BillOrder = {
   readonly period: Period;
@@ -50,7 +50,7 @@ export type BillsPlan = Plan<BillsPreview> & {
 /** Returns the figures that the ledger has charged for a run's own period, which the totals are compared with. */
 export function ledgerFigures({ bills, period }: Pick<Run<unknown>, "bills" | "period">): readonly Figures[] {
   return bills
-    .filter(({ part }) => part.from >= period.from && part.to <= period.to)
+    .filter((one) => isWithin(period, one))
     .map(({ bill: { figures } }) => {
       const lines = figures.lines.filter(isLedgerLine);
       return { ...figures, lines, totalCents: figures.totalCents - centsIn(figures.lines) + centsIn(lines) };
@@ -81,14 +81,13 @@ export function summariseBills(
   );
   const total = (all: readonly { readonly totalCents: number }[]) =>
     all.reduce((sum, one) => sum + one.totalCents, 0);
-  const outside = planned.filter(
-    ({ standing, part }) => standing === "new" && (part.from < period.from || part.to > period.to),
-  );
+  const within = planned.filter((one) => isWithin(period, one)).map(({ bill }) => bill.figures);
+  const outside = planned.filter((one) => one.standing === "new" && !isWithin(period, one));
   return {
     bills,
     doubts: run.doubts,
     unnamed: [...new Set(unnamed.map(({ account }) => account))],
-    otherCents: total(bills) - total(ledgerFigures(run)),
+    otherCents: total(within) - total(ledgerFigures(run)),
     otherPeriods: outside.map(({ bill }) => bill.number ?? 0),
   };
 }
@@ -109,4 +108,8 @@ export function assertIssuable({ settings }: { readonly settings: BillSettings }
     throw new TreasuryError("BILL_NO_ISSUER", {
       why: msg`${BILL_FILE_NAME} has no ${missing.join(" and no ")}`,
     });
+}
+
+function isWithin(period: Period, { part }: Pick<RunBill, "part">): boolean {
+  return part.from >= period.from && part.to <= period.to;
 }

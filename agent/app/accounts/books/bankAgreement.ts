@@ -5,13 +5,12 @@
  */
 
 import { groupsOf } from "../../../base/groupsOf.ts";
-import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { StatedBalances } from "../../../config/stored/bankBalancesFile.ts";
 import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
 import { laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import { centsIn } from "../document/billDocument.ts";
-import { signedAmountText } from "./reviewAdvice.ts";
+import { signedAmountText, type Unit } from "./reviewAdvice.ts";
 
 /** The balance at the end of a day. */
 type Closing = Pick<StatedBalances, "last" | "closingCents">;
@@ -73,16 +72,15 @@ export function unexplainedBalances(
     .flatMap((step) => differenceIn(step, rows));
 }
 
-export function gapText({ before, after }: StatementGap, unit: Pick<BillSettings, "digits">): string {
+export function gapText({ before, after }: StatementGap, usual: Unit): string {
+  const unit = { ...usual, currency: after.currency ?? usual.currency };
   const closing = signedAmountText(before.closingCents, unit);
   const opening = signedAmountText(after.openingCents, unit);
   return msg`a statement is missing: the bank's balance was ${closing} after ${before.last}, but ${opening} before ${after.first}; import the days in between`;
 }
 
-export function unexplainedText(
-  { before, after, cents }: StatementGap,
-  unit: Pick<BillSettings, "digits">,
-): string {
+export function unexplainedText({ before, after, cents }: StatementGap, usual: Unit): string {
+  const unit = { ...usual, currency: after.currency ?? usual.currency };
   const change = after.closingCents - before.closingCents;
   const stated = signedAmountText(change, unit);
   const imported = signedAmountText(change - cents, unit);

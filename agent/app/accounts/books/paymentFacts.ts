@@ -1,5 +1,6 @@
 /** What the review's checks of payments know about an account. */
 
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { BankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import type { Accounting } from "../accounting.ts";
@@ -15,6 +16,7 @@ export type PaymentFacts = ItemTerms & {
   readonly rows: ReadonlyMap<Movement, BankRow>;
   /** The payments before this day may be from the time of the legacy bills. Empty if there are none. */
   readonly upgradedOn: string;
+  readonly settings: BillSettings;
   readonly lastFileMs: number;
 };
 

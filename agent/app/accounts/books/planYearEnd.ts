@@ -80,7 +80,7 @@ async function doubts(accounting: Accounting, history: History, year: number): P
   return [
     date !== "" &&
       date < `${year}-12-31` &&
-      msg`the imported statements end on ${date}; import any later ones first`,
+      msg`the imported statements have no row after ${date}; if the bank has booked more in ${year}, import that first`,
     findings.length > 0 && msg`the review has findings (${findings.length}); correct those of ${year} first`,
   ].filter((doubt) => doubt !== false);
 }

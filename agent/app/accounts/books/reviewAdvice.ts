@@ -2,7 +2,10 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import type { Finding } from "../../../api/printed/booksReview.ts";
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import { formerCurrencyOn } from "../../../config/policy/datedSettings.ts";
 import type { LocalTime } from "../../../input/localTime.ts";
+import { msgMoney } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
 import { timeOf } from "./movement.ts";
 
@@ -10,13 +13,28 @@ import { timeOf } from "./movement.ts";
 export type Fault = Omit<Finding, "account" | "name" | "currency" | "changes"> &
   Partial<Pick<Finding, "currency" | "changes">>;
 
+export type Unit = Pick<BillSettings, "currency" | "digits">;
+
+/** The unit of every SEPA order. */
+export const EURO: Unit = { currency: "EUR", digits: 2 };
+
 /** Formats an amount without its sign, as commands take it. */
-export function amountText(cents: number, { digits }: { readonly digits: number }): string {
+export function typedAmount(cents: number, { digits }: Pick<Unit, "digits">): string {
   return (Math.abs(cents) / 10 ** digits).toFixed(digits);
 }
 
-export function signedAmountText(cents: number, unit: { readonly digits: number }): string {
-  return `${cents < 0 ? "-" : ""}${amountText(cents, unit)}`;
+/** Words an amount for a message, without its sign. */
+export function amountText(cents: number, unit: Unit): string {
+  return signedAmountText(Math.abs(cents), unit);
+}
+
+export function signedAmountText(cents: number, unit: Unit): string {
+  return msgMoney(`${cents < 0 ? "-" : ""}${typedAmount(cents, unit)}`, unit.currency);
+}
+
+/** Returns the unit in which a message states an amount of a day. */
+export function unitOfDay(settings: BillSettings, day: string): Unit {
+  return { currency: formerCurrencyOn(settings, day) ?? settings.currency, digits: settings.digits };
 }
 
 /** Returns the command that corrects an account's bills from the first to the last, and bills the time between. */

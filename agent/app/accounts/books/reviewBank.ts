@@ -100,7 +100,7 @@ function differences(
   // Every row is in the journal, so only the payments without one can make it differ from the rows.
   const from = newest ? laterDate(newest.last, 1) : states.days.first;
   const cents = missing.reduce((sum, one) => sum + (one.date >= from ? paidCents(one, terms) : 0), 0);
-  const what = msg`from ${from} to ${states.days.last}, the journal's bank account differs from the imported rows by ${signedAmountText(cents, terms)}`;
+  const what = msg`from ${from} to ${states.days.last}, the journal's bank account differs from the imported rows by ${signedAmountText(cents, terms.unitOn(from))}`;
   return [...faults, ...faultOf(cents, what, from, states.days.last)];
 }
 

@@ -12,7 +12,7 @@ import { isMoney, type Movement, withoutReversed } from "./movement.ts";
 import { openSum } from "./openItems.ts";
 import { type PaymentFacts, signOf, waitingCents } from "./paymentFacts.ts";
 import type { AccountHistory } from "./readHistory.ts";
-import { amountText, type Fault, nextBillCommand, sepaCommand } from "./reviewAdvice.ts";
+import { amountText, EURO, type Fault, nextBillCommand, sepaCommand } from "./reviewAdvice.ts";
 
 /** A treasurer who imports each month's statement in the following month has done so after this many days. */
 const MAX_WAITING_DAYS = 62;
@@ -54,7 +54,7 @@ function unorderedMovements(
     // A payment that follows a debit with the opposite sign is a return or a refund, and is right.
     if (isReturned && one.kind !== "payment") continue;
     const cents = Math.min(order.cents, sign * unsettled);
-    const named = msg`The ${order.batch.kind} of ${amountText(order.cents, facts)} in SEPA file ${order.batch.number}`;
+    const named = msg`The ${order.batch.kind} of ${amountText(order.cents, EURO)} in SEPA file ${order.batch.number}`;
     const fault = isReturned ? msg`came back, and was recorded as a payment` : msg`was made twice`;
     const isBilled = sign * (open.billedCents - waitingCents(open)) >= cents;
     return [
@@ -62,7 +62,7 @@ function unorderedMovements(
         kind: isReturned ? "returned-payout" : "repeated-order",
         bill: Number(order.bill),
         cents,
-        what: msg`${named} ${fault}. ${amountText(cents, facts)} is still to ${sign > 0 ? msg`collect` : msg`pay out`}.`,
+        what: msg`${named} ${fault}. ${amountText(cents, EURO)} is still to ${sign > 0 ? msg`collect` : msg`pay out`}.`,
         commands: [
           ...(isBilled ? [] : [nextBillCommand(newest, dateAfter(one, facts))]),
           sepaCommand(account, sign),
@@ -86,7 +86,7 @@ function waitingOrders({ account, open }: AccountHistory, facts: PaymentFacts): 
       bill: Number(bill),
       cents,
       currency: "EUR",
-      what: msg`No imported statement has the ${kind} of ${amountText(cents, { digits: 2 })} for ${date}. Import the statement of that day, and cancel the order only if the bank has not executed it.`,
+      what: msg`No imported statement has the ${kind} of ${amountText(cents, EURO)} for ${date}. Import the statement of that day, and cancel the order only if the bank has not executed it.`,
       commands: [`edso sepa cancel ${number} ${account}`],
     }));
 }

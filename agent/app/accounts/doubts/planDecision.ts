@@ -12,7 +12,7 @@ import type { Accounting } from "../accounting.ts";
 import { BillingError } from "../billingError.ts";
 import type { BillOrder } from "../bills/billsPlan.ts";
 import { centsOf, microCoinsPerCent } from "../bills/figures.ts";
-import { signedAmountText } from "../books/reviewAdvice.ts";
+import { signedAmountText, type Unit } from "../books/reviewAdvice.ts";
 import { EntryError } from "../entryError.ts";
 import { notUndone } from "../history/historyError.ts";
 
@@ -73,14 +73,15 @@ export async function planUndoneDecision(
 
 /** Describes a stored decision for the history. */
 export async function decisionTexts(
-  { dataDirectory, settings }: Accounting,
+  { dataDirectory }: Accounting,
   number: number,
+  unit: Unit,
 ): Promise<string[]> {
   const { doubts = [], always } =
     (await readDecisions(dataDirectory)).find((one) => one.number === number) ?? {};
   return [
     ...doubts.map(
-      ({ account, cents }) => msg`${signedAmountText(cents, settings)} on the bill of account ${account}`,
+      ({ account, cents }) => msg`${signedAmountText(cents, unit)} on the bill of account ${account}`,
     ),
     ...(always ? [msg`the decision also covers later doubts with the same cause`] : []),
   ];

@@ -11,14 +11,12 @@ import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
 import { centsOf } from "../bills/figures.ts";
 import { issuedNumbering } from "../bills/numbering.ts";
-import { amountText, signedAmountText } from "../books/reviewAdvice.ts";
+import { amountText, signedAmountText, type Unit, unitOfDay } from "../books/reviewAdvice.ts";
 import { decisionTexts } from "../doubts/planDecision.ts";
 import type { Holder } from "../moves/moveHistory.ts";
 import { localText, pointName } from "../site/siteAccounts.ts";
 import type { StreetAccounts } from "../street/streetAccounts.ts";
 import { settingChangeTexts, valueChangeTexts } from "./valueTexts.ts";
-
-type Unit = Pick<BillSettings, "digits">;
 
 /** Says what was done. */
 export function actionText(action: Action, numbering: Numbering): string {
@@ -65,21 +63,26 @@ export function actionText(action: Action, numbering: Numbering): string {
   }
 }
 
-/** Returns a sentence for each value or payment of a change. */
-export async function detailTexts(accounting: Accounting, action: Action): Promise<readonly string[]> {
+/** Returns a sentence for each value or payment of a change. @param day when the change was made */
+export async function detailTexts(
+  accounting: Accounting,
+  action: Action,
+  day: string,
+): Promise<readonly string[]> {
   const { dataDirectory, settings } = accounting;
   if (action.kind === "recipients")
     return [...moveTexts(accounting, action.moved), ...action.values.flatMap(valueChangeTexts)];
   if (action.kind === "street-move" && accounting.kind === "street")
     return [streetMoveText(accounting.street, action)];
   if (action.kind === "erasure") return action.values.flatMap(valueChangeTexts);
-  if (action.kind === "settings") return action.values.flatMap(settingChangeTexts);
+  if (action.kind === "settings")
+    return action.values.flatMap((one) => settingChangeTexts(one, unitOfDay(settings, day)));
   if (action.kind === "reversal") return reversalLines(action, settings);
   if (action.kind === "bills")
     return action.cancels
       ? [msg`bill ${printedNumber(await issuedNumbering(accounting.issued), action.cancels)} is cancelled`]
       : [];
-  if (action.kind === "decision") return decisionTexts(accounting, action.number);
+  if (action.kind === "decision") return decisionTexts(accounting, action.number, unitOfDay(settings, day));
   if (action.kind === "sepa-cancel") return action.accounts.map((one) => msg`account ${one}`);
   if (action.kind !== "adjustment")
     return "bookings" in action ? action.bookings.map((one) => bookingText(one, settings)) : [];
@@ -129,21 +132,22 @@ function holderText(holder: Holder): string {
 
 export function reversalLines(
   { file, reversed, bookings, assigned }: Extract<Action, { kind: "reversal" }>,
-  unit: Unit,
+  settings: BillSettings,
 ): readonly string[] {
   return [
     ...(file === undefined ? [] : [msg`withdrawn: the rows of ${file}`]),
-    ...(assigned ? assignedTexts(assigned, unit) : []),
-    ...reversed.map((one) => msg`reversed: ${bookingText(one, unit)}`),
-    ...bookings.map((one) => msg`recorded: ${bookingText(one, unit)}`),
+    ...(assigned ? assignedTexts(assigned, settings) : []),
+    ...reversed.map((one) => msg`reversed: ${bookingText(one, settings)}`),
+    ...bookings.map((one) => msg`recorded: ${bookingText(one, settings)}`),
   ];
 }
 
 function assignedTexts(
   { before, after }: Readonly<Record<"before" | "after", readonly BankRow[]>>,
-  unit: Unit,
+  settings: BillSettings,
 ): readonly string[] {
-  const rowText = ({ cents, date }: BankRow) => msg`${signedAmountText(cents, unit)} booked on ${date}`;
+  const rowText = ({ cents, date }: BankRow) =>
+    msg`${signedAmountText(cents, unitOfDay(settings, date))} booked on ${date}`;
   if (after.length === 0) return before.map((row) => msg`${rowText(row)} no longer counts as cash`);
 
   return after.map((row) => {
@@ -152,18 +156,23 @@ function assignedTexts(
       return row.isOther ? msg`${rowText(row)} belongs to no account` : msg`${rowText(row)} is unassigned`;
     return row.feeCents === 0
       ? msg`${rowText(row)} belongs to account ${row.account}`
-      : msg`${rowText(row)} belongs to account ${row.account}, and includes the bank's fee of ${amountText(row.feeCents, unit)}`;
+      : msg`${rowText(row)} belongs to account ${row.account}, and includes the bank's fee of ${amountText(row.feeCents, unitOfDay(settings, row.date))}`;
   });
 }
 
-export function adjustmentText({ account, microCoins, text }: Adjustment, unit: Unit): string {
+export function adjustmentText(
+  { account, microCoins, text, date }: Adjustment,
+  settings: BillSettings,
+): string {
+  const unit = unitOfDay(settings, date);
   const cents = centsOf(BigInt(microCoins), unit);
   return cents < 0
     ? msg`a credit of ${amountText(cents, unit)} on the next bill of account ${account}: ${text}`
     : msg`a charge of ${amountText(cents, unit)} on the next bill of account ${account}: ${text}`;
 }
 
-function bookingText({ account, date, microCoins }: RecordedBooking, unit: Unit): string {
+function bookingText({ account, date, microCoins }: RecordedBooking, settings: BillSettings): string {
+  const unit = unitOfDay(settings, date);
   const cents = centsOf(BigInt(microCoins), unit);
   return cents > 0
     ? msg`${amountText(cents, unit)} from account ${account} on ${date}`

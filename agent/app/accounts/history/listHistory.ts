@@ -2,9 +2,11 @@
 
 import type { HistoryView } from "../../../api/printed/booksHistory.ts";
 import { entryNumbers, readEntry } from "../../../config/stored/accountsHistory.ts";
+import { dateAt } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
 import { issuedNumbering } from "../bills/numbering.ts";
+import { timeInZone } from "../timeInZone.ts";
 import { actionText, detailTexts } from "./entryTexts.ts";
 import { whyFinal } from "./planUndo.ts";
 import { hasTakenEffect } from "./recordedPayments.ts";
@@ -21,7 +23,8 @@ export async function listHistory(accounting: Accounting, count: number): Promis
   const entries: HistoryView["entries"] = [];
   for (const number of numbers.slice(0, count)) {
     const { atMs, action } = await readEntry(dataDirectory, number);
-    const details = [...(await detailTexts(accounting, action))];
+    const day = dateAt(timeInZone(accounting.settings.timeZone), atMs);
+    const details = [...(await detailTexts(accounting, action, day))];
     const isInEffect = await hasTakenEffect(accounting, action);
     if (isInEffect) undoneBy.set(action.undoes, number);
     else details.push(msg`the ledger has not recorded this`);

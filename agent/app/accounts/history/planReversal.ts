@@ -26,7 +26,7 @@ import { closedYearNotes } from "../books/closedYears.ts";
 import { isOf, isReturn, linkOrders } from "../books/linkOrders.ts";
 import { matchBankRows } from "../books/matchBankRows.ts";
 import { earliestDay, type Movement } from "../books/movement.ts";
-import { signedAmountText } from "../books/reviewAdvice.ts";
+import { signedAmountText, unitOfDay } from "../books/reviewAdvice.ts";
 import { type ImportPlan, type PaymentBooking, recordedBookings } from "../payments/importPlan.ts";
 import { ENTRY_DAYS } from "../payments/paymentHistory.ts";
 import { reversalLines } from "./entryTexts.ts";
@@ -145,7 +145,7 @@ async function abandonedRows(accounting: Accounting, reversal: Reversal): Promis
     .filter((row) => isOfBank(row) && !(withdrawn && row.entry === undoes))
     .map(
       ({ cents, date }) =>
-        msg`the bank's statement has ${signedAmountText(cents, settings)} on ${date} for this payment; that row stays unassigned until you assign it`,
+        msg`the bank's statement has ${signedAmountText(cents, unitOfDay(settings, date))} on ${date} for this payment; that row stays unassigned until you assign it`,
     );
 }
 

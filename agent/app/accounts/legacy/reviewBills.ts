@@ -20,7 +20,7 @@ import { type Currencies, periodSettings } from "../bills/runParts.ts";
 import { taxDetailsOf } from "../bills/taxDetails.ts";
 import { dayOf, timeOf, type Valuation } from "../books/movement.ts";
 import { type AccountHistory, openingGaps } from "../books/readHistory.ts";
-import { amountText, correctCommand, type Fault } from "../books/reviewAdvice.ts";
+import { amountText, correctCommand, type Fault, typedAmount } from "../books/reviewAdvice.ts";
 import { isLegacyBill } from "./billTerms.ts";
 
 export type BillFacts = Valuation & {
@@ -83,7 +83,7 @@ function wrongCurrency(bill: Bill, facts: BillFacts): BillFault {
   return {
     kind: "wrong-currency",
     cents: figures.totalCents,
-    what: msg`Bill ${number} states ${amountText(figures.totalCents, style)} ${style.currency}, but the prices of its period were in ${currency}.`,
+    what: msg`Bill ${number} states ${amountText(figures.totalCents, { ...style, currency: null })} ${style.currency}, but the prices of its period were in ${currency}.`,
     changes: day ? [`{ from: ${day}, formerCurrency: ${currency}, exchangeRate: RATE }`] : [],
     commands: [correctCommand(bill)],
   };
@@ -220,5 +220,5 @@ function isAdjusted(bill: Bill, isSale: boolean, facts: BillFacts): boolean {
 }
 
 function adjustCommand({ account, style }: Bill, cents: number, { number }: Bill): string {
-  return `edso books adjust ${account} --${cents > 0 ? "charge" : "credit"} ${amountText(cents, style)} --bill ${number} --text Correction`;
+  return `edso books adjust ${account} --${cents > 0 ? "charge" : "credit"} ${typedAmount(cents, style)} --bill ${number} --text Correction`;
 }

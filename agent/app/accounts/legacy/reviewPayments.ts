@@ -11,7 +11,15 @@ import { isMoney, type Movement, timeOf } from "../books/movement.ts";
 import { openSum } from "../books/openItems.ts";
 import { type PaymentFacts, signOf, waitingCents } from "../books/paymentFacts.ts";
 import type { AccountHistory } from "../books/readHistory.ts";
-import { amountText, type Fault, paymentCommand, sepaCommand } from "../books/reviewAdvice.ts";
+import {
+  amountText,
+  EURO,
+  type Fault,
+  paymentCommand,
+  sepaCommand,
+  typedAmount,
+  unitOfDay,
+} from "../books/reviewAdvice.ts";
 import { isLegacyBill } from "./billTerms.ts";
 
 /** Finds the amounts of legacy bills that the SEPA files have left out. */
@@ -38,7 +46,7 @@ export function shortfall({ account, issued, open }: AccountHistory, facts: Paym
   const cents = Math.min(unpaid, sign * (open.billedCents - waitingCents(open)) - carried);
   if (cents <= 0) return [];
   const isRetry = open.returnedCents !== 0 || orders.at(-1)?.state === "returned";
-  const what = msg`${amountText(cents, facts)} is billed, but no SEPA file has ${sign > 0 ? msg`collected it` : msg`paid it out`}${isRetry ? msg` since the bank returned an order` : ""}.`;
+  const what = msg`${amountText(cents, facts.settings)} is billed, but no SEPA file has ${sign > 0 ? msg`collected it` : msg`paid it out`}${isRetry ? msg` since the bank returned an order` : ""}.`;
   const commands = [sepaCommand(account, sign, isRetry)];
   return [{ kind: "shortfall", bill: open.bills.at(-1)?.number ?? null, cents, what, commands }];
 }
@@ -52,8 +60,8 @@ export function wrongReturns(history: AccountHistory, facts: PaymentFacts): read
     const reversed = facts.round(one.amount, facts);
     const cents = order.cents - reversed;
     if (cents === 0 || hasCorrection(history, one, cents, facts)) return [];
-    const what = msg`The bank returned the debit of ${amountText(order.cents, facts)} on ${one.date}, but ${amountText(reversed, facts)} was reversed.`;
-    const commands = [paymentCommand(facts.kind, one.account, cents, amountText(cents, facts))];
+    const what = msg`The bank returned the debit of ${amountText(order.cents, EURO)} on ${one.date}, but ${amountText(reversed, EURO)} was reversed.`;
+    const commands = [paymentCommand(facts.kind, one.account, cents, typedAmount(cents, facts))];
     return [{ kind: "wrong-return", bill: Number(order.bill), cents, what, commands }];
   });
 }
@@ -69,8 +77,8 @@ export function repeatedPayments(history: AccountHistory, facts: PaymentFacts): 
     );
     const cents = -facts.round(one.amount, facts);
     if (twin === undefined || hasCorrection(history, one, cents, facts)) return [];
-    const what = msg`The bank booked ${amountText(cents, facts)} once on ${one.date}, but it is also recorded for account ${twin.account}.`;
-    const commands = [paymentCommand(facts.kind, one.account, cents, amountText(cents, facts))];
+    const what = msg`The bank booked ${amountText(cents, unitOfDay(facts.settings, one.date))} once on ${one.date}, but it is also recorded for account ${twin.account}.`;
+    const commands = [paymentCommand(facts.kind, one.account, cents, typedAmount(cents, facts))];
     return [{ kind: "repeated-payment", bill: null, cents, what, commands }];
   });
 }

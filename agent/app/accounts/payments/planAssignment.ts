@@ -14,7 +14,7 @@ import { isNear } from "../books/matchBankRows.ts";
 import { earliestDay, itemId, type Movement } from "../books/movement.ts";
 import { type Terms, termsWithUnits } from "../books/postings.ts";
 import { readHistory } from "../books/readHistory.ts";
-import { amountText } from "../books/reviewAdvice.ts";
+import { amountText, type Unit } from "../books/reviewAdvice.ts";
 import { paidCents, type RowState, type RowStates, rowStates } from "../books/rowStates.ts";
 import { centsIn } from "../document/billDocument.ts";
 import { planReversal, type Reversal } from "../history/planReversal.ts";
@@ -132,12 +132,7 @@ function toAccounts(
 }
 
 /** @param rowCents the row's amount without the bank's fee */
-function partsOf(
-  shares: readonly Share[],
-  rowCents: number,
-  unit: bigint,
-  style: { readonly digits: number },
-): readonly Part[] {
+function partsOf(shares: readonly Share[], rowCents: number, unit: bigint, style: Unit): readonly Part[] {
   if (shares.length === 0 || shares.filter(({ amount }) => amount === null).length > 1)
     throw refused(msg`name at least one account, and give the amounts of all but one`);
   if (shares.some(({ amount }) => amount !== null && (amount <= 0n || amount % unit !== 0n)))

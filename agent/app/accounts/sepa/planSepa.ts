@@ -15,7 +15,7 @@ import { sepaAreaOf } from "../../../input/bankIdentifiers.ts";
 import { printedNumber } from "../../../input/billNumbers.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
-import { msg } from "../../../input/message.ts";
+import { msg, msgMoney } from "../../../input/message.ts";
 import { billMessages } from "../bills/billMessages.ts";
 import type { AccountItems } from "../books/openItems.ts";
 import { type BillDocument, centsIn, isCreditNote } from "../document/billDocument.ts";
@@ -107,7 +107,7 @@ function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
   const held = planning.retry ? 0 : heldBack(claim, kind);
   const cents = open - centsIn(waiting) - held;
   const details = bankDetails[account] ?? NO_BANK_DETAILS;
-  const returned = msg`the bank has returned an order, or a payment was reversed, so ${(held / 100).toFixed(2)} is open again`;
+  const returned = msg`the bank has returned an order, or a payment was reversed, so ${msgMoney((held / 100).toFixed(2), "EUR")} is open again`;
   const obstacle: Obstacle | null =
     uncertaintyOf(claim) ??
     (open <= centsIn(waiting)

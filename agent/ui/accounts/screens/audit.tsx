@@ -31,6 +31,8 @@ export function Audit(): VNode {
 function Correction({ kind, changes, commands }: Finding): VNode | VNode[] {
   if (kind === "unassigned-rows" || kind === "bank-difference")
     return <a href="#/accounts/payments/rows">{t.payments.ways.rows}</a>;
+  if (kind === "outdated-bill")
+    return commands.length === 0 ? [] : <a href="#/accounts/bills">{t.tabs.bills}</a>;
   return [...changes.map((entry) => `bill.yaml, changes: ${entry}`), ...commands].map((step) => (
     <>
       <br />

@@ -23,11 +23,11 @@ import {
 } from "../components.tsx";
 import { ChangeForm, Confirmation, useChangeFields } from "../forms.tsx";
 import { progress } from "../jobs.ts";
-import { accountText, billNumber, dayAfter, homeText, money, periodText, t } from "../messages.ts";
+import { accountText, billNumber, dayAfter, dueText, homeText, money, periodText, t } from "../messages.ts";
 import { Warnings } from "../warnings.tsx";
 import { billableMonths, billableParts } from "./billPeriods.ts";
 import { allocationText, checkText, standingText } from "./billTexts.ts";
-import { CancelledBills, Differences } from "./differences.tsx";
+import { CancelledBills, Differences, offersCorrection } from "./differences.tsx";
 import { Doubts } from "./doubts.tsx";
 import { Mail } from "./mail.tsx";
 import { PayeeNote } from "./payee.tsx";
@@ -87,7 +87,7 @@ function PeriodBills({ accounts }: AccountsProps): VNode {
       </ChangeForm>
       {actions.refusal.value?.code === "BILL_FILE_LOST" && <CorrectButton onClick={() => review(true)} />}
       <div>
-        {open && <Differences {...open.preview.differences} onCorrect={correct} />}
+        {open && <Differences open={open} onCorrect={correct} />}
         {open && <Doubts open={open} onDone={() => replan(actions, open, open.change)} />}
         {open && <Preview accounts={accounts} open={open} />}
       </div>
@@ -122,6 +122,9 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
   if (bills.length === 0) return doubts.length > 0 ? null : <p class="quiet">{t.bills.none}</p>;
   const count = (wanted: Bill["standing"]) => bills.filter(({ standing }) => standing === wanted).length;
   const drafts = count("new");
+  // While the period has a correction to make, that is the only one on offer. Its preview then offers this one.
+  const mayReplace =
+    !open.change.replaces && (open.change.corrects || count("issued") > 0) && !offersCorrection(open);
   const onDone = () => replan(actions, open, { ...open.change, corrects: false, replaces: false });
   return (
     <>
@@ -130,13 +133,7 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
       {unnamed.length > 0 && <p class="notice">{t.bills.unnamed(unnamed.join(", "))}</p>}
       {lacksEarlierBills && <p class="notice bad">{t.bills.lacksEarlier}</p>}
       <Notes {...open} />
-      {count("outdated") > 0 && (
-        <div class="notice bad">
-          <p>{t.bills.outdated(count("outdated"))}</p>
-          <CorrectButton onClick={() => actions.review({ ...open.change, corrects: true })} />
-        </div>
-      )}
-      {count("issued") > 0 && !open.change.replaces && <ReplaceButton {...open} />}
+      {mayReplace && <ReplaceButton {...open} />}
       {drafts > 0 &&
         (accounts.canIssue ? (
           <Confirmation
@@ -209,9 +206,9 @@ function BillTable({ preview, change: { days, corrects, replaces } }: OpenReview
     numberColumn(
       headings.total,
       ({ totalCents }) => money(totalCents),
-      money(preview.check.billedCents + preview.otherCents),
+      money(preview.bills.reduce((sum, { totalCents }) => sum + totalCents, 0)),
     ),
-    numberColumn(headings.open, ({ account, openCents }) => (account === "house" ? "–" : money(openCents))),
+    numberColumn(headings.open, ({ account, openCents }) => (account === "house" ? "–" : dueText(openCents))),
     numberColumn(headings.file, file),
   ];
   return <Table isList columns={columns} rows={preview.bills} />;

@@ -10,6 +10,7 @@ import { Actions, job, type OpenReview } from "../actions.ts";
 import { accountOptions, Head, Noted, type ScreenProps } from "../components.tsx";
 import { Confirmation, DetailsForm } from "../forms.tsx";
 import { instantText, t } from "../messages.ts";
+import { asSentence } from "../warnings.tsx";
 
 type Entry = HistoryView["entries"][number];
 type CorrectionProps = {
@@ -119,7 +120,7 @@ function entryColumns(): readonly Column<Entry>[] {
 function Lines({ lines, isWhole }: { readonly lines: readonly string[]; readonly isWhole?: true }): VNode {
   const shown = lines.map((line) => (
     <div class="point">
-      <bdi>{line}</bdi>
+      <bdi>{asSentence(line)}</bdi>
     </div>
   ));
   return isWhole || lines.length <= SHOWN_DETAILS ? (

@@ -10,7 +10,7 @@ import { type Column, Table } from "../../shared/table.tsx";
 import { Actions, type OpenReview } from "../actions.ts";
 import { type AccountsProps, Head, NextStep, Noted, numberColumn } from "../components.tsx";
 import { ChangeForm } from "../forms.tsx";
-import { accountText, billNumber, dayText, lastDayText, money, t } from "../messages.ts";
+import { accountText, billNumber, dayText, dueText, lastDayText, t } from "../messages.ts";
 
 /** @param days the period whose bills are sent, or null for reminders */
 export function Mail({ accounts, days }: AccountsProps & { readonly days: Days | null }): VNode {
@@ -43,7 +43,7 @@ function Messages({ accounts, open }: AccountsProps & { readonly open: OpenRevie
     { heading: t.bills.columns.account, cell: (row) => <Recipient {...row} /> },
     { heading: t.mail.state, cell: (row) => <State row={row} open={open} /> },
     numberColumn(t.bills.columns.open, ({ cents, bill }) => (
-      <Noted note={bill !== null && t.bills.numbered(billNumber(bill))}>{money(cents)}</Noted>
+      <Noted note={bill !== null && t.bills.numbered(billNumber(bill))}>{dueText(cents)}</Noted>
     )),
   ];
   const isReady = accounts.mailServer !== null && !accounts.mailServer.needsPassword;

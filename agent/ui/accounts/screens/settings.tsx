@@ -156,17 +156,19 @@ function DatedChanges({ entry, accounts }: Entry & Pick<ScreenProps, "accounts">
     taxPercent = {},
     tariffs = {},
     netPrices,
+    basis,
     ...others
   }: (typeof accounts.settingChanges)[number]) => [
     ...Object.entries(taxPercent).map(
       ([kind, rate]) =>
-        `${labels.taxPercent}${kind === "usual" ? "" : `, ${kind}`}: ${decimalText(`${rate}`)}`,
+        `${labels.taxPercent}${kind === "usual" ? "" : `, ${labels[kind]}`}: ${decimalText(`${rate}`)}`,
     ),
     ...Object.entries(tariffs).flatMap(([tariff, prices]) =>
       Object.entries(prices).map(([name, value]) => `${labels[name]}, ${tariff}: ${decimalText(`${value}`)}`),
     ),
     ...(netPrices === undefined ? [] : [`${labels.netPrices}: ${t.community.tariffs.net[`${netPrices}`]}`]),
-    ...Object.entries(others).map(([name, value]) => `${labels[name] ?? name}: ${decimalText(`${value}`)}`),
+    ...(basis === undefined ? [] : [`${labels.basis}: ${labels[basis]}`]),
+    ...Object.entries(others).map(([name, value]) => `${labels[name]}: ${decimalText(`${value}`)}`),
   ];
   return (
     <details>

@@ -1,5 +1,6 @@
 /** The German texts of the accounts screens. */
 
+import { deBillingLabels } from "../../../input/deBillingLabels.ts";
 import { kindOf } from "../../home/health/problems.ts";
 import { deProblems } from "../../home/texts/deProblems.ts";
 import { deCommunity } from "./deCommunity.ts";
@@ -123,13 +124,7 @@ export const de: Texts = {
     tax: "Steuer auf Verkäufe",
     taxText:
       "Auf den Strom, den dieses Konto verkauft, fällt nur bei Regelbesteuerung und Pauschalierung Umsatzsteuer an.",
-    statuses: {
-      private: "Privat",
-      exempt: "Kleinunternehmen",
-      taxable: "Regelbesteuerung",
-      "flat-rate": "Pauschalierte Landwirtschaft",
-      "reverse-charge": "Unternehmen mit Reverse Charge",
-    },
+    statuses: deBillingLabels.statuses,
     earlierTax: (status, day) => `Früherer Status: ${status}${day && `, ab ${day}`}`,
     bank: "Bankverbindung",
     bankText:
@@ -247,6 +242,7 @@ export const de: Texts = {
       `Von ${names} fehlen noch Messwerte. Diese Energie wird abgerechnet, sobald sie eintreffen.`,
     outdated: (bills) =>
       `Bei ${count(bills, "ausgestellten Rechnung", "ausgestellten Rechnungen")} haben sich Zahlen, Empfänger oder IBAN geändert.`,
+    credit: (amount) => `${amount} Guthaben`,
     correct: "Vorschau der Korrekturen",
     correctPeriod: (first, last) => `Rechnungen vom ${first} bis ${last} korrigieren`,
     notCompared:

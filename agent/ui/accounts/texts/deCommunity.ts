@@ -1,4 +1,5 @@
 /** The German texts that only the screens of a registered community have. */
+import { deBillingLabels } from "../../../input/deBillingLabels.ts";
 import type { enCommunity } from "./enCommunity.ts";
 
 const members = (number: number) => `${number} ${number === 1 ? "Mitglied" : "Mitglieder"}`;
@@ -24,7 +25,7 @@ export const deCommunity: typeof enCommunity = {
     text: "Geben Sie einen Namen und mindestens einen Preis ein, um einen Tarif anzulegen oder zu ändern. Ohne eigenen Preis gilt der Standardpreis.",
     one: "Tarif",
     standard: "Standard",
-    net: { false: "ist enthalten (brutto)", true: "kommt hinzu (netto)" },
+    net: deBillingLabels.net,
   },
   start: "Umstieg von anderer Software",
   offered: {

@@ -211,7 +211,7 @@ export const dePayments: typeof enPayments = {
       done: "Die nächste Rechnung enthält die Berichtigung.",
     },
     other: (amount) =>
-      `Die Rechnungen enthalten außerdem ${amount} für Beiträge, Berichtigungen und andere Zeiträume.`,
+      `Die Rechnungen dieses Zeitraums enthalten außerdem ${amount} für Beiträge, Berichtigungen und andere Zeiträume.`,
     otherPeriods: (count) =>
       `Die Liste enthält auch ${count === 1 ? "1 Rechnung" : `${count} Rechnungen`} für andere Tage, weil die Rechnungen eines Haushalts lückenlos aufeinander folgen müssen. Wählen Sie zum Herunterladen jene Tage als Zeitraum.`,
   },

@@ -1,6 +1,7 @@
 /** The English texts of the accounts screens. They define the shape of every translation. */
 
 import type { FaultView } from "../../../api/health.ts";
+import { enBillingLabels } from "../../../input/enBillingLabels.ts";
 import { enCommunity } from "./enCommunity.ts";
 import { enErasure } from "./enErasure.ts";
 import { enMail } from "./enMail.ts";
@@ -126,13 +127,7 @@ export const en = {
     tax: "Tax on sales",
     taxText:
       "The energy that this account sells carries VAT only if it is a taxable business or a flat-rate farmer.",
-    statuses: {
-      private: "Private",
-      exempt: "Exempt small business",
-      taxable: "Taxable business",
-      "flat-rate": "Flat-rate farmer",
-      "reverse-charge": "Business with reverse charge",
-    } as ByKey,
+    statuses: enBillingLabels.statuses as ByKey,
     earlierTax: (status: string, day: string) => `Earlier status: ${status}${day && `, from ${day}`}`,
     access: "The tenant’s own page",
     accessText: (url: string, account: string) =>
@@ -218,6 +213,7 @@ export const en = {
       `Some readings of ${names} are still missing. That energy is billed when they arrive.`,
     outdated: (bills: number) =>
       `The figures, the recipient or the IBAN of ${count(bills, "issued bill")} have changed.`,
+    credit: (amount: string) => `${amount} credit`,
     correct: "Preview the corrections",
     correctPeriod: (first: string, last: string) => `Correct the bills from ${first} to ${last}`,
     notCompared:

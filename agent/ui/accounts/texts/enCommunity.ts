@@ -1,5 +1,7 @@
 /** The English texts that only the screens of a registered community have. */
 
+import { enBillingLabels } from "../../../input/enBillingLabels.ts";
+
 const count = (number: number, one: string) => `${number} ${one}${number === 1 ? "" : "s"}`;
 
 export const enCommunity = {
@@ -22,7 +24,7 @@ export const enCommunity = {
     text: "Enter a name and at least one price to add or change a tariff. An empty price is the standard one.",
     one: "Tariff",
     standard: "Standard",
-    net: { false: "is included", true: "is added" },
+    net: enBillingLabels.net,
   },
   start: "Switching from other software",
   offered: {

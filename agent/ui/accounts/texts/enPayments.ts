@@ -209,7 +209,7 @@ export const enPayments = {
       done: "The next bill will show the adjustment.",
     },
     other: (amount: string) =>
-      `The bills also have ${amount} of fees, adjustments and amounts for other periods.`,
+      `The bills of this period also have ${amount} of fees, adjustments and amounts for other periods.`,
     otherPeriods: (count: number) =>
       `The list also has ${count === 1 ? "1 bill" : `${count} bills`} for other days, because a home’s bills must follow each other without a gap. To download them, choose those days as the period.`,
   },

@@ -1,5 +1,6 @@
 /** The German messages of the accounts, and the formats of their values. */
 
+import { deBillingLabels } from "../../../input/deBillingLabels.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
 import { deAccounts } from "./deAccounts.ts";
 import { deBank } from "./deBank.ts";
@@ -22,13 +23,14 @@ const COLUMNS = new Map(Object.entries({
 // biome-ignore format: the alternatives for one value are in one line
 const TERMS = new Map(Object.entries({
   consumption: "Verbrauch", generation: "Erzeugung",
-  buyerPrice: "Preis für Bezug", sellerPrice: "Preis für Lieferung",
   street: "Straße", community: "Gemeinschaft",
   debit: "Lastschrift", payout: "Auszahlung",
   opening: "Anfangssaldo", closing: "Schlusssaldo",
   more: "mehr", less: "weniger",
   much: "viel", little: "wenig",
 }));
+
+const LABELS = new Map<string, string>(Object.values(deBillingLabels).flatMap(Object.entries));
 
 export const de = {
   /** The texts by their English templates, in which `{0}` stands for the first value. */
@@ -53,5 +55,6 @@ export const de = {
         .map((name) => COLUMNS.get(plainHeading(name)) ?? name)
         .join(", "),
     term: (word: string) => TERMS.get(word) ?? word,
+    label: (key: string) => LABELS.get(key) ?? key,
   },
 };

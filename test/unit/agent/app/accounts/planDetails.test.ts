@@ -74,7 +74,7 @@ test("a refusal names the field of the form", () =>
     const address = { street: "Oak Road 1", postcode: "8000", town: "Zürich" };
     for (const [typed, field, why] of [
       [{ iban: "DE00" }, "iban", "the setting iban"],
-      [{ ...address, country: "Nowhere" }, "country", "the setting address.country"],
+      [{ ...address, country: "Nowhere" }, "country", "the setting country"],
       [{ changeFrom: "2027-07-01" }, "changeFrom", "needs a changed tax rate"],
       [{ changeFrom: "2027-02-30", taxPercent: "7" }, "changeFrom", "must be a date"],
       [{ changeFrom: "2027-07", taxPercent: "7" }, "changeFrom", "must be a date"],

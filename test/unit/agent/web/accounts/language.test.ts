@@ -2,14 +2,18 @@
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { detailTexts } from "../../../../../agent/app/accounts/history/entryTexts.ts";
 import { notUndone } from "../../../../../agent/app/accounts/history/historyError.ts";
 import { parseMemberList } from "../../../../../agent/app/community/memberList.ts";
 import { Turns } from "../../../../../agent/base/turns.ts";
+import { billingDetailsOf } from "../../../../../agent/config/policy/billingDetails.ts";
+import { parseBillSettings } from "../../../../../agent/config/policy/billSettings.ts";
 import { FileError } from "../../../../../agent/files/fileError.ts";
 import { msg } from "../../../../../agent/input/message.ts";
 import { refusalOf } from "../../../../../agent/web/accounts/accountsError.ts";
-import { inLanguage } from "../../../../../agent/web/accounts/language.ts";
+import { inLanguage, withAccountNames } from "../../../../../agent/web/accounts/language.ts";
 import { de } from "../../../../../agent/web/accounts/texts/de.ts";
+import { en } from "../../../../../agent/web/accounts/texts/en.ts";
 import { literals } from "../../../../support/sources/literals.ts";
 import { readRepository } from "../../../../support/sources/readRepository.ts";
 
@@ -17,7 +21,7 @@ const OF_ACCOUNTS = /^agent\/(app\/(accounts|community|operator)|input|web\/(acc
 /** The files and top-level declarations whose words need no `msg`. */
 const EXEMPT = {
   "have their own translations":
-    /Messages\.ts|(mail|report)Texts\.ts|\/texts\/| (OBSTACLES|FAULTS|MEANINGS)$/,
+    /(Messages|BillingLabels)\.ts|(mail|report)Texts\.ts|\/texts\/| (OBSTACLES|FAULTS|MEANINGS)$/,
   "are looked for in files": /\/(cellWords|headings|purposeWords)\.ts|HEADINGS$/,
   "are written to files":
     /\/(bankEntries|billCsv|billStyle|billHtml|bookkeepingCsv|journalEntries|journalOf|postings|sepaXml|reportHtml)\.ts| (OFF_LEDGER_TEXT|REVERSAL_TEXT|UNDATED_REASON|BANK_CHARGES)$/,
@@ -43,7 +47,9 @@ const NOT_SHOWN = new Set([
 const PROSE = /\b[A-Za-z][a-z]*,? [a-z]{2}|[a-z]{2} \{\d|\} [a-z]{2}/;
 /** Matches the code of a value that needs each format. */
 const NEEDS_FORMAT = {
-  number: /\b(kwhText|amountText|shortCoins|coinsText|toFixed|taxPercent)\b/,
+  // These functions have already formatted an amount.
+  "": /\b(amountText|signedAmountText|msgMoney)\b/,
+  number: /\b(kwhText|shortCoins|coinsText|toFixed|taxPercent)\b/,
   day: /\b(dateOfDay|localText|laterDate|dateAt|date|day)\b/,
 };
 
@@ -82,8 +88,94 @@ test("German texts use only the values of their message, and format its decimals
       const value = values[Number(at)];
       const [needed = format] = Object.entries(NEEDS_FORMAT).find(([, code]) => code.test(`${value}`)) ?? [];
       const isKnown = format === undefined || format in de.formats;
-      assert.ok(value !== undefined && isKnown && format === needed, `value ${at} of "${text}"`);
+      assert.ok(
+        value !== undefined && isKnown && (format ?? "") === (needed ?? ""),
+        `value ${at} of "${text}"`,
+      );
     }
+});
+
+test("no screen's message names a setting's key or its file", () => {
+  const namesSetting = /`[a-z-]+([A-Z]\w+)?`|\b[a-z]{2,}[A-Z][a-z]+\b|bill\.yaml/;
+  const naming = [en, de].flatMap((language) =>
+    messages.flatMap(({ text, values }) => {
+      const shown = language.messages.get(text) ?? text;
+      const namesFile = values.some(
+        (code, at) => code.includes("BILL_FILE_NAME") && shown.includes(`{${at}}`),
+      );
+      return namesFile || namesSetting.test(shown) ? shown : [];
+    }),
+  );
+  assert.equal(naming, []);
+  assert.equal(
+    [...en.messages.keys()].filter((text) => !de.messages.has(text)),
+    [],
+  );
+});
+
+const SETTINGS = parseBillSettings(
+  "currency: EUR\nchanges: [{ from: 2026-01-01, formerCurrency: BGN, exchangeRate: 1.95583 }]",
+  "bill.yaml",
+  null,
+);
+
+/** Returns the history's sentences for a change in a street whose account 0002 has no recipient's name. */
+async function detailsIn(locale, action) {
+  const households = [
+    { account: "0001", name: "oak-7" },
+    { account: "0002", name: "hill-farm" },
+  ];
+  const tenants = { "0001": { name: "Ada {1}" } };
+  const accounting = {
+    kind: "street",
+    street: { households },
+    tenants,
+    settings: { ...SETTINGS, digits: 2 },
+  };
+  const texts = await inLanguage(locale, () =>
+    withAccountNames(accounting, () => detailTexts(accounting, action, "2026-09-30")),
+  );
+  return texts.map((text) => text.replaceAll("\u00a0", " "));
+}
+
+test("a screen gets names, days in its locale and the currency of each day, and a command gets none", async () => {
+  const action = {
+    kind: "reversal",
+    reversed: [{ account: "0001", date: "2026-03-05", microCoins: "1234500000" }],
+    bookings: [{ account: "0002", date: "2025-12-30", microCoins: "-5550000" }],
+  };
+  assert.equal(await detailsIn("en-US", action), [
+    "the payment of €1,234.50 from account 0001 (Ada {1}) on Mar 5, 2026 is reversed",
+    "a payment of BGN 5.55 to account 0002 (hill-farm) on Dec 30, 2025 is recorded",
+  ]);
+  assert.equal(await detailsIn("de-DE", action), [
+    "die Zahlung über 1.234,50 € von Konto 0001 (Ada {1}) am 05.03.2026 wird storniert",
+    "eine Zahlung über 5,55 BGN an Konto 0002 (hill-farm) am 30.12.2025 wird gebucht",
+  ]);
+  assert.equal(await detailsIn(undefined, action), [
+    "reversed: 1234.50 from account 0001 on 2026-03-05",
+    "recorded: 5.55 to account 0002 on 2025-12-30",
+  ]);
+});
+
+test("a screen names each changed detail and its choices as the form does", async () => {
+  const before = { buyerPrice: "0.14", netPrices: "false", street: "", changeFrom: "" };
+  const after = { buyerPrice: "0,1625", netPrices: "true", street: "Oak Lane 1.5", changeFrom: "2026-03-01" };
+  const action = { kind: "settings", values: [{ before, after }] };
+  assert.equal(await detailsIn("en-GB", action), [
+    'Price that buyers pay: from "€0.14" to "€0.1625"',
+    'Tax on these prices: from "is included" to "is added"',
+    'Street and number: from nothing to "Oak Lane 1.5"',
+    'First day of the new price, rate or fee: from nothing to "1 Mar 2026"',
+  ]);
+  assert.equal((await detailsIn("de", action)).slice(0, 3), [
+    'Preis für Bezug: vorher "0,14 €", jetzt "0,1625 €"',
+    'Steuer auf diese Preise: vorher "ist enthalten (brutto)", jetzt "kommt hinzu (netto)"',
+    'Straße und Hausnummer: vorher leer, jetzt "Oak Lane 1.5"',
+  ]);
+
+  for (const key of Object.keys(billingDetailsOf(SETTINGS, "2026-09-30")))
+    assert.ok(en.labels.has(key) && de.formats.label(key) !== key, key);
 });
 
 test("no message is a constant, which would keep the language of the request that loads it", () => {

@@ -157,7 +157,7 @@ test("the summary has each bill's energy and open amount, and sets apart what th
   const charged = ledgerFigures(run).map(({ lines, totalCents }) => `${lines.length} line: ${totalCents}`);
   assert.equal(charged, ["1 line: 500", "1 line: 7"]);
   const { bills: rows, ...summary } = summariseBills(run, 3);
-  assert.equal(summary, { doubts: [], unnamed: ["0002"], otherCents: 14_020, otherPeriods: [1, 6] });
+  assert.equal(summary, { doubts: [], unnamed: ["0002"], otherCents: 20, otherPeriods: [1, 6] });
   assert.equal([rows[1].wh, rows[1].totalCents, rows[1].openCents], [34, 520, 420]);
   assert.is(rows.map(({ standing }) => standing).join(" "), "new new new issued waiting new");
   const actual = asDrafts({ bills, preview: { bills: rows } }).map(({ bill }) => bill.number);
