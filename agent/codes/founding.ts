@@ -53,7 +53,7 @@ export const FOUNDING = {
   INVITATION_NO_WAY: { exit: 69, what: "this gateway cannot be reached from the internet", next: "turn on automatic connections with `edso config set autoConnect true`, or add a home on this network with `edso street admit`; otherwise specify this gateway's public address with --address, add a relay, or join by exchanging files (see docs/guides/command-line.md#admit-and-remove-a-home-with-files)" },
   INVITATION_OTHER_HOME: { exit: 77, what: "this invitation is for a different home", next: "give this home the invited name, or ask for an invitation in this home's name" },
   INVITATION_REFUSED: { exit: 65, what: "the street cannot admit this home", next: "fix the problem and use the invitation again, or join by exchanging files (see docs/guides/command-line.md#admit-and-remove-a-home-with-files)" },
-  INVITATION_REPLACED: { exit: 77, what: "the invitation has been replaced", next: "use the newer invitation" },
+  INVITATION_REPLACED: { exit: 77, what: "the invitation has been replaced or withdrawn", next: "use the newer invitation for this home, or ask for one" },
   INVITATION_TOO_MANY: { exit: 75, what: "this gateway has too many invitations", next: "wait until some have expired, or create the invitation on another gateway" },
   INVITATION_UNKNOWN: { exit: 77, what: "the street does not recognise this invitation", next: "use the invitation exactly as it was issued, or ask for a new one from `edso street invite`" },
   INVITATION_UNREACHABLE: { exit: 69, what: "the inviting gateway is not responding", next: "check that both gateways are switched on and online, then use the invitation again; if the address has changed, add --address" },

@@ -60,7 +60,7 @@ export const deInvitations = {
     INVITATION_UNREACHABLE:
       "Das einladende Gateway antwortet nicht. Prüfen Sie, ob es eingeschaltet ist und beide Haushalte online sind, und versuchen Sie es erneut. Bei einer Portfreigabe muss sein Router TCP-Port 4001 weiterleiten. Wenn sich seine öffentliche Adresse geändert hat, geben Sie oben die neue ein.",
     INVITATION_NOT_FOUND:
-      "Das einladende Gateway wurde nicht gefunden. Prüfen Sie, ob beide Haushalte online sind und die Einladung nicht verwendet, ersetzt oder zurückgezogen wurde, und versuchen Sie es erneut. Schlägt auch das fehl, erlauben die beiden Router womöglich keine direkte Verbindung. Bitten Sie dann um eine Einladung von einem anderen Haushalt oder von einem mit Relay-Server.",
+      "Das einladende Gateway wurde nicht gefunden. Prüfen Sie, ob beide Haushalte online sind, und versuchen Sie es erneut. Schlägt auch das fehl, erlauben die beiden Router womöglich keine direkte Verbindung. Bitten Sie dann um eine Einladung von einem anderen Haushalt oder von einem mit Relay-Server.",
     INVITATION_AUTOMATIC:
       "Diese Einladung funktioniert nur mit automatischen Verbindungen. Wählen Sie diese oben aus, oder bitten Sie um eine Einladung mit öffentlicher Adresse.",
     INVITATION_ANSWER:

@@ -57,7 +57,7 @@ export const enInvitations = {
     INVITATION_UNREACHABLE:
       "The inviting gateway is not responding. Check that it is switched on and that both homes are online, then try again. If it uses an open port, check that its router forwards TCP port 4001, and enter its public address above if that has changed.",
     INVITATION_NOT_FOUND:
-      "The inviting gateway was not found. Check that both homes are online and that the invitation has not been used, replaced or withdrawn, then try again. If that fails too, the two routers may allow no direct connection. Ask for an invitation from another home, or from one with a relay server.",
+      "The inviting gateway was not found. Check that both homes are online, then try again. If that fails too, the two routers may allow no direct connection. Ask for an invitation from another home, or from one with a relay server.",
     INVITATION_AUTOMATIC:
       "This invitation works only with automatic connections. Tick them above, or ask for an invitation with a public address.",
     INVITATION_ANSWER: "The inviting gateway sent an invalid response. Update both gateways.",

@@ -11,8 +11,10 @@ import {
 } from "../../../agent/app/founding/invitations/joinStreet.ts";
 import { readVisit } from "../../../agent/app/founding/invitations/ownAdmissionFiles.ts";
 import { withdrawInvitation } from "../../../agent/app/founding/invitations/withdrawInvitation.ts";
+import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { AUTOMATIC_ROUTE } from "../../../agent/core/membership/invitationCode.ts";
 import { failsWith } from "../../support/base/failure.ts";
+import { signTransaction } from "../../support/ledger/chainBuilder.ts";
 import {
   type InvitingStreet,
   VALID_SECONDS,
@@ -90,7 +92,7 @@ test("automatic connections come last, leave room for a relay, and give way to a
     assert.equal(invitationOf(known).routes, [OWN_ROUTE, RELAY_ROUTE, AUTOMATIC_ROUTE]);
   }));
 
-test("the inviter listens, also after a restart, until the home is a member", () =>
+test("the inviter listens, also after a restart, and calls a used invitation used until it expires", () =>
   withInvitingStreet(async (street) => {
     const code = await street.invite("bert", NO_ADDRESS);
     await street.restart();
@@ -100,18 +102,23 @@ test("the inviter listens, also after a restart, until the home is a member", ()
     const other = await street.home("bert");
     await failsWith(() => joinStreet(other, code, [], false, true), "INVITATION_USED");
     while (street.next.roster.members.length === 1) await street.commit();
+    await failsWith(() => joinStreet(other, code, [], false, true), "INVITATION_USED");
+
+    street.clock.stepWall(VALID_SECONDS * 1000);
     assert.is(await listening(street), 0);
   }));
 
-test("a replaced, withdrawn or expired invitation finds nobody, changes no setting and leaves no file", () =>
+test("a replaced, withdrawn or expired invitation is called that, changes no setting and leaves no file", () =>
   withInvitingStreet(async (street) => {
     const bert = await street.home("bert");
     const join = (code: string) => () => joinStreet(bert, code, [], false, true);
     const replaced = await street.invite("bert", NO_ADDRESS);
     const withdrawn = await street.invite("bert", NO_ADDRESS);
-    await failsWith(join(replaced), "INVITATION_NOT_FOUND");
+    await failsWith(join(replaced), "INVITATION_REPLACED");
     await withdrawInvitation(street.gateway.dataDirectory, "bert");
-    await failsWith(join(withdrawn), "INVITATION_NOT_FOUND");
+    await failsWith(join(withdrawn), "INVITATION_REPLACED");
+    const cora = await street.home("cora");
+    await failsWith(() => joinStreet(cora, withdrawn, [], false, true), "INVITATION_REPLACED");
 
     const expired = await street.invite("bert", NO_ADDRESS);
     street.clock.stepWall(VALID_SECONDS * 1000);
@@ -121,6 +128,25 @@ test("a replaced, withdrawn or expired invitation finds nobody, changes no setti
     street.clock.stepWall(86_400_000);
     await street.restart();
     assert.equal(await invitationFileNames(street.gateway.dataDirectory), []);
+  }));
+
+test("a home that has moved out again no longer finds its inviter", () =>
+  withInvitingStreet(async (street) => {
+    await joinStreet(await street.home("bert"), await street.invite("bert", NO_ADDRESS), [], false, true);
+    while (street.next.roster.members.length === 1) await street.commit();
+    assert.is(await listening(street), 1);
+
+    const member = street.next.roster.members.find(({ name }) => name === "bert")!.id;
+    const content = { kind: "roster", change: { kind: "revoke", member } } as const;
+    await street.commit(signTransaction(street.next, { signer: GRID_ADMIN, sequence: 2, content }));
+    assert.is(await listening(street), 0);
+  }));
+
+test("an inviter that does not listen is not found", () =>
+  withInvitingStreet(async (street) => {
+    const code = await street.invite("bert", NO_ADDRESS);
+    const bert = { ...(await street.home("bert")), callInviter: async () => "unreachable" as const };
+    await failsWith(() => joinStreet(bert, code, [], false, true), "INVITATION_NOT_FOUND");
   }));
 
 test.run();

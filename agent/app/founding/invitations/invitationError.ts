@@ -9,14 +9,13 @@ const TEXTS = {
   INVITATION_NEWER: "it was created by a newer version of edso",
   INVITATION_EXPIRED: "it was valid until %",
   INVITATION_USED: "another gateway has joined with it as %",
-  INVITATION_REPLACED: "a newer invitation was created for %",
+  INVITATION_REPLACED: "it no longer admits the home %",
   INVITATION_UNKNOWN:
     "the gateway or relay that responded does not recognise it, so it was altered or expired long ago",
   INVITATION_OTHER_HOME: "it is for the home %",
   INVITATION_REFUSED: "the inviting gateway reported: %",
   INVITATION_UNREACHABLE: "no response from %",
-  INVITATION_NOT_FOUND:
-    "it is offline, the invitation was used, replaced or withdrawn, or the two routers allow no direct connection",
+  INVITATION_NOT_FOUND: "it is offline, or the two routers allow no direct connection",
   INVITATION_AUTOMATIC:
     "they use a public network that others run, where strangers can learn that the homes' IP addresses belong together, but no names or readings",
   INVITATION_ANSWER: "%",

@@ -11,6 +11,7 @@ import { genesisFor } from "../../../config/stored/newGenesis.ts";
 import { equalBytes } from "../../../core/bytes.ts";
 import { encode } from "../../../core/codec.ts";
 import { currentRecordOffer } from "../../../core/ledger/state/currentRecordOffer.ts";
+import { hasMovedOut } from "../../../core/ledger/state/movedOut.ts";
 import type { SignedTransaction } from "../../../core/ledger/state/transaction.ts";
 import { enrolledMember, validateEnrolment } from "../../../core/membership/enrolment.ts";
 import {
@@ -154,10 +155,16 @@ export class InvitationService {
     return this.#isJoining(pass, admission, nowMs) ? [pass, admission.pass] : [admission.pass];
   }
 
-  /** Returns true while the invitation can be used, and then while its home asks for the progress of its admission. */
-  #isAwaited({ pass, half, admission }: StoredInvitation, nowMs: number): boolean {
-    if (admission === null) return half !== null && !isExpired(pass, nowMs);
-    return this.#isJoining(pass, admission, nowMs);
+  /**
+   * Returns true until the invitation expires, and then while its home asks for the progress of its admission. A used,
+   * replaced or withdrawn invitation counts too, because only this gateway can tell its holder so.
+   */
+  #isAwaited({ pass, admission }: StoredInvitation, nowMs: number): boolean {
+    if (admission === null) return !isExpired(pass, nowMs);
+
+    // A home that has left again must not learn where this gateway is.
+    if (hasMovedOut(this.#modules.ledger.state, enrolledMember(admission.enrolment.body))) return false;
+    return !isExpired(pass, nowMs) || this.#isJoining(pass, admission, nowMs);
   }
 
   #isJoining(pass: Pass, admission: Admission, nowMs: number): boolean {
@@ -233,11 +240,12 @@ export class InvitationService {
       return refused("INVITATION_USED", pass.name);
     if (admission === null && isExpired(pass, clock.nowMs()))
       return refused("INVITATION_EXPIRED", momentOf(pass.untilSeconds ?? 0));
+    if (admission === null && half === null) return refused("INVITATION_REPLACED", pass.name);
     if (enrolment.body.name !== pass.name) return refused("INVITATION_OTHER_HOME", pass.name);
-    // The same gateway is retrying because it did not receive the response.
-    if (admission !== null) return asked.half === null ? handOver() : { kind: "admitted" };
-    if (half === null) return refused("INVITATION_REPLACED", pass.name);
     if (asked.half === null) return handOver();
+
+    // The same gateway is retrying because it did not receive the response.
+    if (admission !== null || half === null) return { kind: "admitted" };
     const adminSecret = xorBytes(half, asked.half);
     return this.#admit({ visitor: pass, replaces, enrolment, adminSecret }).finally(() =>
       adminSecret.fill(0),
