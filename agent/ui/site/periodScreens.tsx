@@ -34,10 +34,11 @@ export function AccountScreen({
 }: Readonly<{ view: AccountPageView; hasBestTime: boolean }>): VNode {
   const { own, figures, parts } = view;
   const w = localBillMessages(view.style);
+  const isNew = own.account !== "house" && own.stays.length === 0 && view.bills.length === 0;
   return (
     <>
       <h1>{titleOf(own, w)}</h1>
-      <p>{staysText(own, w)}</p>
+      {isNew ? <p class="notice">{siteMessages.noFlat}</p> : <p>{staysText(own, w)}</p>}
       <Disconnections view={view} w={w} />
       <section class="tiles">
         <Tile

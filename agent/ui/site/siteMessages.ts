@@ -22,6 +22,8 @@ const EN = {
   house: "House account",
   reading: (percent: number) => `Calculating totals: ${percent} %`,
   asOf: (when: string) => `As of ${when}`,
+  noFlat:
+    "Your move-in is not on record yet. If your manager has just entered it, it appears after the next meter reading.",
   since: "since",
   until: "until",
   owed: "Outstanding balance",
@@ -91,6 +93,8 @@ const DE: typeof EN = {
   house: "Hauskonto",
   reading: (percent) => `Summen werden berechnet: ${percent} %`,
   asOf: (when) => `Stand: ${when}`,
+  noFlat:
+    "Ihr Einzug ist noch nicht verbucht. Hat Ihre Verwaltung ihn gerade eingetragen, erscheint er nach der nächsten Zählerablesung.",
   since: "seit",
   until: "bis",
   owed: "Offener Betrag",

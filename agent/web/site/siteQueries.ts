@@ -4,10 +4,12 @@
  */
 
 import type { DisconnectionView } from "../../api/disconnections.ts";
+import { loadBill } from "../../app/accounts/bills/billFiles.ts";
 import { energyByPeriod, figuresOf } from "../../app/accounts/bills/figures.ts";
 import { crossCheck } from "../../app/accounts/bills/invoice.ts";
 import { overviewOf } from "../../app/accounts/bills/overview.ts";
 import { currentBills, styleOf } from "../../app/accounts/bills/planBills.ts";
+import { suppliedSpan } from "../../app/accounts/bills/suppliedSpan.ts";
 import { Bookkeeper, siteTariff } from "../../app/accounts/site/bookkeeper.ts";
 import { issuedEntries } from "../../app/accounts/site/lastIssued.ts";
 import {
@@ -119,7 +121,7 @@ export class SiteQueries {
 /**
  * Builds the view of one account. Returns null if the account has never existed.
  *
- * @param period a year or a month; the default is the latest year
+ * @param period a year or a month; the default is the latest year of the account's tenancy
  */
 export async function accountPageView(
   open: OpenAccounts,
@@ -127,21 +129,19 @@ export async function accountPageView(
   period?: string,
 ): Promise<AccountPageView | null> {
   const { siteAccounts, settings, tenants } = open;
-  const own = overviewOf(siteAccounts, tenants, settings).accounts.find((one) => one.account === account);
-  if (own === undefined) return null;
+  const listed = overviewOf(siteAccounts, tenants, settings).accounts.find((one) => one.account === account);
+  const tenant = tenants[account];
+  if (listed === undefined && tenant === undefined) return null;
+
+  // A new tenant has a code before a block has the move.
+  const own = listed ?? { account, name: tenant?.name ?? "", stays: [], dueCents: 0, billedTo: null };
+
   const stays = staysIn(siteAccounts, ALL_TIME).filter((stay) => stay.account === account);
   const from = intervalIndex(stays.length === 0 ? 0 : Math.min(...stays.map((stay) => stay.from)));
-  const { usage, frame } = await framed(open, { ...ALL_TIME, from }, [account], period);
-  const standing = currentBills({ events: issuedEntries(open) }, account);
-  const { intervalMs } = siteAccounts.genesis;
-  const bills = issuedEntries(open)
-    .filter((bill) => bill.account === account)
-    .map((bill) => ({
-      number: bill.number,
-      fromMs: bill.from * intervalMs,
-      toMs: bill.to * intervalMs,
-      isReplaced: !standing.includes(bill),
-    }));
+  const to = stays.length === 0 ? ALL_TIME.to : Math.max(...stays.map((stay) => stay.to));
+  const named = period ?? latestYear(siteAccounts, to);
+  const { usage, frame } = await framed(open, { ...ALL_TIME, from }, [account], named);
+
   const { time, genesis } = siteAccounts;
   const recipients = await readBankDetails(open.keeper.place.dataDirectory);
   const rates = settingsOn(settings, dateAt(time, usage.period.from * genesis.intervalMs));
@@ -149,7 +149,7 @@ export async function accountPageView(
     ...frame,
     own,
     figures: figuresOf(usage, account, { ...rates, basis: "intervals" }, recipients[account]),
-    bills: bills.reverse(),
+    bills: await billsOf(open, account),
   };
 }
 
@@ -158,7 +158,7 @@ export async function housePageView(open: OpenAccounts, period?: string): Promis
   const { siteAccounts, settings, tenants } = open;
   const all = accountsOf(siteAccounts);
   const { members, nextInterval } = siteAccounts.state;
-  const { usage, frame } = await framed(open, ALL_TIME, all, period);
+  const { usage, frame } = await framed(open, ALL_TIME, all, period ?? latestYear(siteAccounts));
   const { accounts, vacant } = overviewOf(siteAccounts, tenants, settings);
   const figures = all.map((account) => figuresOf(usage, account, { ...settings, basis: "intervals" }));
   const silent = [...siteAccounts.points].filter(
@@ -194,15 +194,29 @@ export async function dayView(open: OpenAccounts, account: SiteAccount, date: st
   };
 }
 
-async function framed(
-  open: OpenAccounts,
-  known: Period,
-  accounts: readonly SiteAccount[],
-  wanted: string | undefined,
-) {
+/** Lists an account's bills, newest first, each with the time that its document states. */
+function billsOf(open: OpenAccounts, account: SiteAccount): Promise<AccountPageView["bills"]> {
+  const { intervalMs } = open.siteAccounts.genesis;
+  const entries = issuedEntries(open).filter((entry) => entry.account === account);
+  const standing = currentBills({ events: entries }, account);
+
+  const listed = entries.toReversed().map(async (entry) => {
+    const bill = await loadBill(open.keeper.place.dataDirectory, entry);
+    const period = { fromMs: entry.from * intervalMs, toMs: entry.to * intervalMs };
+    const span = bill === null ? period : suppliedSpan(bill.figures);
+    return { number: entry.number, ...span, isReplaced: !standing.includes(entry) };
+  });
+  return Promise.all(listed);
+}
+
+/** Returns the year of the last settled interval before `end`. */
+function latestYear({ time, genesis, state }: SiteAccounts, end: number = ALL_TIME.to): string {
+  return dateAt(time, Math.min(end, state.nextInterval) * genesis.intervalMs - 1).slice(0, YEAR_LENGTH);
+}
+
+async function framed(open: OpenAccounts, known: Period, accounts: readonly SiteAccount[], named: string) {
   const { time, genesis, state } = open.siteAccounts;
   const settledMs = state.nextInterval * genesis.intervalMs;
-  const named = wanted ?? dateAt(time, settledMs - 1).slice(0, YEAR_LENGTH);
   const isYear = named.length === YEAR_LENGTH;
   const first = isYear ? `${named}-01` : named;
   const { siteAccounts, period } = await splitToPeriod(open, first, laterDate(first, isYear ? MONTHS : 1));

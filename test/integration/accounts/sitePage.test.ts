@@ -19,7 +19,8 @@ import { checkIntervalRow } from "../../../agent/ui/site/checkIntervalRow.ts";
 import { rowVerdict } from "../../../agent/ui/site/rowVerdict.ts";
 import type { HouseholdModules } from "../../../agent/web/householdModules.ts";
 import { MAX_WRONG_CODES } from "../../../agent/web/lockout.ts";
-import type { DayView } from "../../../agent/web/site/siteViews.ts";
+import { accountPageView, SiteQueries } from "../../../agent/web/site/siteQueries.ts";
+import type { AccountPageView, DayView } from "../../../agent/web/site/siteViews.ts";
 import { type BilledHouse, houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { Chromium } from "../../support/browser/chromium.ts";
@@ -199,6 +200,36 @@ test("a tenant code opens one account from its first interval to its last, and e
     for (let tries = 0; tries < MAX_WRONG_CODES - 1; tries++) await signIn(3);
     assert.equal([await signIn(3), await signIn(2)], [429, 200]);
   }));
+
+test("around a move, each tenant's page opens on its own year, and gives a bill only that tenant's time", () =>
+  withBilledHouse(
+    async ({ directory, past, ok, until }) => {
+      const { context } = past.modules;
+      const site = { ledger: past.ledger, street: async () => context, disconnections: async () => [] };
+      const queries = new SiteQueries(site as never, directory);
+      const pageOf = (number: number) =>
+        queries.with((open) => accountPageView(open, accountNumbered(number))) as Promise<AccountPageView>;
+      const at = (local: string) => houseInterval(local) * context.genesis.intervalMs;
+
+      await until("2024-12-31 02:00");
+      await ok("site tenant 3 --name Newcomer");
+      const { own, figures } = await pageOf(3);
+      assert.equal([own.name, own.stays, figures.totalCents, await pageOf(4)], ["Newcomer", [], 0, null]);
+
+      await ok("site move flat-1 --to 3 --on 2024-12-31T12:00");
+      await until("2025-01-01 02:00");
+      await ok(`bill --from 2024-12-31 --to 2025-01-01 --out ${join(directory, "out")}`);
+      const pages = [await pageOf(1), await pageOf(3)];
+      assert.equal(
+        pages.map(({ period, bills: [bill] }) => [period, bill?.fromMs, bill?.toMs]),
+        [
+          ["2024", at("2024-12-31"), at("2024-12-31 12:00")],
+          ["2025", at("2024-12-31 12:00"), at("2025-01-01")],
+        ],
+      );
+    },
+    { firstDay: "2024-12-31" },
+  ));
 
 test("without a password, a site shows the building's totals and names no flat", () =>
   withSitePage(async ({ ask }, { directory }) => {

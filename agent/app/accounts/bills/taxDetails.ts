@@ -13,6 +13,7 @@ import { DAY_MS } from "../../../core/units.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import { timeInZone } from "../timeInZone.ts";
+import { suppliedSpan } from "./suppliedSpan.ts";
 
 type Supplied = Pick<Figures, "fromMs" | "toMs" | "stays">;
 type StatedBill = Bill & { readonly taxDetails: TaxDetails };
@@ -139,11 +140,9 @@ function isUntaxed({ taxPercent, forBill, adjustment }: Figures["lines"][number]
 }
 
 /** Returns the first and the last day at whose noon the recipient was supplied, which a change of time zone does not move. */
-function daysOf({ stays, ...period }: Supplied, timeZone: string): readonly [string, string] {
+function daysOf(supplied: Supplied, timeZone: string): readonly [string, string] {
   const time = timeInZone(timeZone);
-  const spans = stays.length > 0 ? stays : [period];
-  const from = Math.min(...spans.map(({ fromMs }) => fromMs));
-  const to = Math.max(...spans.map(({ toMs }) => toMs));
+  const { fromMs: from, toMs: to } = suppliedSpan(supplied);
   const margin = Math.min(DAY_MS, to - from) / 2;
   return [dateAt(time, from + margin - 1), dateAt(time, to - margin)];
 }

@@ -16,6 +16,7 @@ import { printedNumber } from "../../../input/billNumbers.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { documentOf } from "../bills/documentOf.ts";
 import { centsOf } from "../bills/figures.ts";
+import { suppliedSpan } from "../bills/suppliedSpan.ts";
 import { newestBill } from "../books/billStates.ts";
 import { timeOf } from "../books/movement.ts";
 import type { BillDocument } from "../document/billDocument.ts";
@@ -163,6 +164,7 @@ function readOwnBill({ dataDirectory, isBill }: BillFiles, hash: Hash): Bill | n
 function ownBillOf(listed: ListedBill, bill: Bill, { currency, digits }: BillList, nowMs: number): OwnBill {
   const { figures, style, terms } = bill;
   const dayAt = (ms: number) => dateAt(timeOf(bill), ms);
+  const supplied = suppliedSpan(figures);
   const totalCents = figures.totalCents + (figures.balanceRoundingCents ?? 0);
   const dueDate = (totalCents > 0 && terms?.dueDate) || null;
   const isOverdue = listed.state === "open" && listed.openCents > 0 && dueDate && dueDate < dayAt(nowMs);
@@ -175,8 +177,8 @@ function ownBillOf(listed: ListedBill, bill: Bill, { currency, digits }: BillLis
     totalCents,
     dueDate,
     printedNumber: printedNumber(style, listed.number),
-    firstDay: dayAt(figures.fromMs),
-    lastDay: dayAt(figures.toMs - 1),
+    firstDay: dayAt(supplied.fromMs),
+    lastDay: dayAt(supplied.toMs - 1),
     ...(isOverdue && { state: "overdue", date: laterDate(dueDate, 1) }),
   };
 }

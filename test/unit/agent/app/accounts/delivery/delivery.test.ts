@@ -65,6 +65,15 @@ const withReceived = (entries, use, list = {}) =>
     });
   });
 
+test("the bill of a household that has moved in is listed from that day", () => {
+  const bill = billOf(1, 1_000);
+  const stay = { point: "elm", fromMs: bill.figures.fromMs + 14 * 86_400_000, toMs: bill.figures.toMs };
+  return withReceived([[{ ...bill, figures: { ...bill.figures, stays: [stay] } }]], ({ view }) => {
+    const [{ firstDay, lastDay }] = view().bills;
+    assert.equal([firstDay, lastDay], ["2027-01-15", "2027-01-31"]);
+  });
+});
+
 test("the transfer falls by the payments that the treasurer's list does not include yet", () =>
   withReceived(
     [[billOf(1, 1_000)]],
