@@ -5,6 +5,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { RemoteAccess } from "../../agent/ports/remoteAccess.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { eventually } from "../support/base/until.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
@@ -13,6 +14,7 @@ import { householdIn, OWN_CODE, withPage } from "../support/web/pageWorld.ts";
 
 const SECOND = "lantern meadow cobalt";
 const THIRD = "quince saddle orbit";
+const VIEWING = "Allow viewing without a password";
 
 /** Reads the recovery code from its screen, and leaves that screen. This gateway has no keys, and so no sheet. */
 async function keptCode(tab: Tab): Promise<string> {
@@ -70,10 +72,33 @@ if (hasPrograms("access in the browser", "chromium"))
             await other.sees("Incorrect code. 4 attempts");
             await other.page.route("**/handoverSheet*", (route) => route.abort());
             await other.does(["Recovery code", second], "Set password");
-            assert.is.not(await keptCode(other), second);
+            const third = await keptCode(other);
+            assert.is.not(third, second);
             await phone.page.reload();
             await phone.does(["Password", THIRD], "Sign in");
             await phone.sees("Password replaced with the recovery code");
+
+            // The form for a forgotten password shows the present choice, and a change there is logged.
+            await phone.go(`${url}/#/data`);
+            await phone.press(VIEWING);
+            await eventually(
+              "it is stored",
+              async () => (await householdIn(directory).files.choices()).isOpen,
+            );
+            await other.does("Sign out", "Sign in", "Forgot password?");
+            assert.ok(await other.page.getByLabel(VIEWING).isChecked());
+            await other.press(VIEWING);
+            await other.does(
+              ["Recovery code", third],
+              ["Password", SECOND],
+              ["Confirm password", SECOND],
+              "Set password",
+            );
+            await keptCode(other);
+            await other.waitsFor("location.hash === '#/now'");
+            await other.go(`${url}/#/access`);
+            await other.sees("Viewing without a password allowed");
+            await other.sees("Viewing without a password no longer allowed");
           } finally {
             await browser.close();
           }

@@ -6,7 +6,7 @@
 
 import { CLAIM_CODE_FILE_NAME } from "../../config/stored/claimCodeFile.ts";
 import { type KeyRight, OwnerError, type OwnerFiles, SESSIONS_FILE } from "../../config/stored/ownerFiles.ts";
-import type { Audit } from "./audit.ts";
+import type { Audit, Audited } from "./audit.ts";
 
 export type OwnerAccess = { readonly files: OwnerFiles; readonly audit: Audit };
 
@@ -44,6 +44,18 @@ export async function createOwnerCode({ files, audit }: OwnerAccess): Promise<st
   const code = await files.newCode();
   await audit({ action: "owner-code-created" });
   return code;
+}
+
+/** Allows or forbids viewing without a password. */
+export async function allowViewing({ files, audit }: OwnerAccess, isOpen: boolean): Promise<void> {
+  if ((await files.choices()).isOpen === isOpen) return;
+  await files.choose({ isOpen });
+  await audit(viewingEntry(isOpen));
+}
+
+/** Returns the audit log's entry for a change of that choice. */
+export function viewingEntry(isOpen: boolean): Audited {
+  return { action: isOpen ? "viewing-allowed" : "viewing-withdrawn" };
 }
 
 /** Allows or forbids plain HTTP for one API key, whose device may have no TLS. */

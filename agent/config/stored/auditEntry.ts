@@ -8,7 +8,7 @@ export type SessionRole = (typeof SESSION_ROLES)[number];
 const ACTIONS = [
   "signed-in", "sign-in-failed", "signed-out", "session-ended",
   "password-set", "password-changed", "password-recovered", "recovery-code-set", "owner-code-created", "reset",
-  "key-created", "key-removed", "tenant-code-created", "backup-code-created",
+  "key-created", "key-removed", "tenant-code-created", "backup-code-created", "viewing-allowed", "viewing-withdrawn",
   "measurements-allowed", "measurements-withdrawn", "installer-logins-removed", "installer-removed",
   "logins-always", "logins-open", "logins-closed", "reports-allowed", "reports-ended",
   "https-required", "https-optional", "certificate-changed",

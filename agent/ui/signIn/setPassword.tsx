@@ -27,7 +27,8 @@ export const NEW_PASSWORD = { type: "password", autocomplete: "new-password" } a
 /** `linkedCode` is the owner code from the link, or empty. */
 export function SetPassword({ linkedCode }: { readonly linkedCode: string }): VNode {
   const fields = useFields({ code: linkedCode, password: "", again: "" });
-  const [isOpen, setOpen] = useState(false);
+  // A forgotten password keeps the household's choice. Before the first password, the choice was not its own.
+  const [isOpen, setOpen] = useState(owner.value.hasPassword && owner.value.choices?.isOpen === true);
   const [loginTimes, setLoginTimes] = useState<LoginChoice>();
   const { isSite, asksLoginTimes } = owner.value;
   // After the first password, the same form replaces a forgotten one.

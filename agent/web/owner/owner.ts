@@ -3,6 +3,7 @@
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
 import type { Audit } from "../../app/access/audit.ts";
 import { setFirstLoginTimes } from "../../app/access/installerAccess.ts";
+import { viewingEntry } from "../../app/access/ownerAccess.ts";
 import { Turns } from "../../base/turns.ts";
 import {
   deviceKeyHash,
@@ -163,7 +164,9 @@ export class Owner {
       }
 
       const credential = await this.#setPassword(password, { isOpen, recoveryHash });
-      await this.#auditOf(address)({ action: typed === null ? "password-set" : "password-recovered" });
+      const audit = this.#auditOf(address);
+      await audit({ action: typed === null ? "password-set" : "password-recovered" });
+      if (isOpen !== before.isOpen) await audit(viewingEntry(isOpen));
       return { kind: "open", credential };
     });
   }

@@ -3,7 +3,13 @@
 import { type Context, Hono } from "hono";
 import type * as z from "zod";
 import { validBackupCode } from "../../app/access/ownBackupCode.ts";
-import { addKey, allowHttp, type OwnerAccess, removeKey } from "../../app/access/ownerAccess.ts";
+import {
+  addKey,
+  allowHttp,
+  allowViewing,
+  type OwnerAccess,
+  removeKey,
+} from "../../app/access/ownerAccess.ts";
 import { hasAccounts } from "../../config/stored/accountsFiles.ts";
 import { scopeOfHash } from "../../config/stored/ownerFiles.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
@@ -88,7 +94,9 @@ function serveChoices(app: Hono, parts: PageParts): void {
     });
     app.post(path, forOwner(parts, answer));
   };
-  serve("/choices", choicesRequest, (choice) => files.choose(choice));
+  serve("/choices", choicesRequest, (choice, access) =>
+    "isOpen" in choice ? allowViewing(access, choice.isOpen) : files.choose(choice),
+  );
   serve("/keys", newKeyRequest, ({ name, scope }, access) =>
     addKey(access, name, scope === "home" ? "home" : "look"),
   );

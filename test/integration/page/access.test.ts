@@ -280,6 +280,7 @@ test("the audit log has sign-ins and keys from the browser and from commands, an
       await appendFile(join(directory, "owner/audit.log"), '\n{"atMs":1,"act');
       await ownerCommand(directory, "key", "grafana");
       await owner.ask(url, "owner/keys/remove", { name: "script" });
+      for (const isOpen of [true, true, false]) await owner.ask(url, "owner/choices", { isOpen });
       await owner.ask(url, "owner/sign-out", {});
       const rows = (await ownerCommand(directory, "log")).split("\n").slice(1);
       assert.equal(
@@ -292,10 +293,12 @@ test("the audit log has sign-ins and keys from the browser and from commands, an
           "key-created script 127.0.0.1",
           "key-created grafana",
           "key-removed script 127.0.0.1",
+          "viewing-allowed 127.0.0.1",
+          "viewing-withdrawn 127.0.0.1",
           "signed-out owner 127.0.0.1",
         ],
       );
-      assert.is(JSON.parse(await ownerCommand(directory, "log", "--json")).entries.length, 8);
+      assert.is(JSON.parse(await ownerCommand(directory, "log", "--json")).entries.length, 10);
       const files = ["audit.log", "choices.json", "sessions.json"].map((name) =>
         readFile(join(directory, "owner", name)),
       );
@@ -305,7 +308,7 @@ test("the audit log has sign-ins and keys from the browser and from commands, an
     },
     { logger },
   );
-  assert.is(logger.events.filter(({ event }) => event === "page.audit").length, 6);
+  assert.is(logger.events.filter(({ event }) => event === "page.audit").length, 8);
 });
 
 for (const repeated of [

@@ -109,6 +109,8 @@ export const deAccess: typeof enAccess = {
       "backup-code-created": "Sicherungscode ersetzt",
       "continued-alone": "Gemeinschaft ohne Nachbarn fortgesetzt",
       reset: "Alle Zugänge zurückgesetzt",
+      "viewing-allowed": "Ansicht ohne Passwort erlaubt",
+      "viewing-withdrawn": "Ansicht ohne Passwort nicht mehr erlaubt",
       "key-created": "API-Schlüssel erstellt",
       "key-removed": "API-Schlüssel entfernt",
       "measurements-allowed": "Einrichtungscode darf die Zähler einen Tag lang lesen",

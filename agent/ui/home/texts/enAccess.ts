@@ -108,6 +108,8 @@ export const enAccess = {
       "backup-code-created": "Backup code replaced",
       "continued-alone": "Street continued without neighbours",
       reset: "All access reset",
+      "viewing-allowed": "Viewing without a password allowed",
+      "viewing-withdrawn": "Viewing without a password no longer allowed",
       "key-created": "API key created",
       "key-removed": "API key removed",
       "measurements-allowed": "Setup code allowed to read the meters for a day",
