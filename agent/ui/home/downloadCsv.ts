@@ -3,42 +3,47 @@
 import type { LinesView, LineView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import { askHousehold } from "../gateway.ts";
-import { isPosting } from "../paymentReason.ts";
+import { germanReason, isPosting } from "../paymentReason.ts";
 import type { Fault } from "../shared/action.ts";
 import { startDownload } from "../shared/downloads.ts";
 import { currency, number } from "../shared/format.ts";
+import { translated } from "../shared/translated.ts";
 import { type Street, startOf } from "./calendar.ts";
 import { laterTexts } from "./laterTexts.ts";
 import { t } from "./messages.ts";
 
+export type CsvPeriod = IntervalRange & { readonly unit: "day" | "month" };
 type OnProgress = (share: number) => void;
+type Words = Readonly<{ kind: string; reason: string | null; cause: string | undefined }>;
 
 /** How long the file's URL stays valid, so that the browser has time to download it. */
 const OFFERED_MS = 60_000;
+const DATE_LENGTHS = { day: "2027-01-31".length, month: "2027-01".length };
 
 /** @param onProgress receives the share of the period that has been fetched */
 export async function downloadCsv(
   street: Street,
-  range: IntervalRange,
+  range: CsvPeriod,
   onProgress: OnProgress,
 ): Promise<Fault | null> {
   const lines = await allLines(range, onProgress);
   const writer = await import("../../core/ledger/reports/csv.ts").catch(() => null);
   if (lines === null || writer === null) return { text: t.notNow };
 
-  const rows = lines.map((line) => [
-    ...[
+  const rows = lines.map((line) => {
+    const { kind, reason, cause } = translated({ en: englishWords, de: germanWords })(line);
+    return [
       line.reference,
       localText(startOf(street, line.interval)),
-      isPosting(line.reason) ? "posting" : line.kind,
-      line.counterparty ?? line.reason ?? "",
+      kind,
+      line.counterparty ?? reason ?? "",
       line.receivedWh,
       line.givenWh,
-    ],
-    ...[line.price, line.amount, line.fee, line.carbon, line.change].map(cellOf),
-    ...(currency.value === null ? [] : [line.direct, line.saved].map(cellOf)),
-    line.cause ?? "",
-  ]);
+      ...[line.price, line.amount, line.fee, line.carbon, line.change].map(cellOf),
+      ...(currency.value === null ? [] : [line.direct, line.saved].map(cellOf)),
+      cause ?? "",
+    ];
+  });
   const headings = [
     ...laterTexts.money.csvHead(currency.value),
     ...(currency.value === null ? [] : laterTexts.money.csvMore),
@@ -47,7 +52,8 @@ export async function downloadCsv(
 
   const text = writer.csvText([headings, ...rows], number(0.5, 1).includes(",") ? ";" : ",");
   const href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/csv" }));
-  startDownload(href, `edso-${localText(startOf(street, range.from)).slice(0, 10)}.csv`);
+  const date = localText(startOf(street, range.from)).slice(0, DATE_LENGTHS[range.unit]);
+  startDownload(href, `edso-${date}.csv`);
   setTimeout(() => URL.revokeObjectURL(href), OFFERED_MS);
   return null;
 }
@@ -70,6 +76,20 @@ async function allLines(
     onProgress((to - (before ?? from)) / (to - from));
   }
   return lines.reverse();
+}
+
+/** The English file has the same words as the API. */
+function englishWords({ kind, reason, cause }: LineView): Words {
+  return { kind: isPosting(reason) ? "posting" : kind, reason, cause };
+}
+
+/** The German file has the same words as the screen. */
+function germanWords({ kind, reason, cause }: LineView): Words {
+  return {
+    kind: isPosting(reason) ? "Umbuchung" : (laterTexts.money.kinds[kind] ?? kind),
+    reason: reason && germanReason(reason),
+    cause: cause && laterTexts.late.differences[cause],
+  };
 }
 
 function cellOf(coins: string | null = null) {

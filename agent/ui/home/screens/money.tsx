@@ -21,7 +21,7 @@ import {
   Section,
   WhenLoaded,
 } from "../components.tsx";
-import { downloadCsv } from "../downloadCsv.ts";
+import { type CsvPeriod, downloadCsv } from "../downloadCsv.ts";
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type LiveProps } from "../live.ts";
 import { shortDay, t } from "../messages.ts";
@@ -141,7 +141,7 @@ function Statement({ isLead, billsKey, children, ...props }: StatementProps): VN
         {children}
         <Breakdown {...rounded} sums={sums}>
           {/* A year has too many lines to fetch page by page. */}
-          {unit !== "year" && <CsvButton live={live} {...range} />}
+          {unit !== "year" && <CsvButton live={live} {...range} unit={unit === "day" ? unit : "month"} />}
         </Breakdown>
       </div>
       <div class="stack">{unit === "day" ? <Lines live={live} {...range} /> : <Subtotals {...props} />}</div>
@@ -149,7 +149,7 @@ function Statement({ isLead, billsKey, children, ...props }: StatementProps): VN
   );
 }
 
-function CsvButton({ live, ...range }: LiveProps & IntervalRange): VNode {
+function CsvButton({ live, ...range }: LiveProps & CsvPeriod): VNode {
   const { isBusy, fault, run } = useAction();
   const [share, setShare] = useState(0);
   return (
