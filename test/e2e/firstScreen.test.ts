@@ -53,6 +53,12 @@ for (const [homes, offline, language, ...sentences] of STREETS)
         await tab.look(look);
         assert.equal(await pageFlaws(tab), []);
         assert.ok((await tab.evaluate(SMALLEST_GAP)) >= MIN_GAP_PX, `${await tab.evaluate(SMALLEST_GAP)} px`);
+
+        // The sentence about the DSO can be below a phone's first screen, so the picture says it too.
+        const role = tab.page.locator(".houses .dso + span");
+        assert.match(await role.innerText(), /^(computed|berechnet)$/);
+        assert.is(await role.evaluate((word) => getComputedStyle(word).clipPath), "none");
+
         for (const part of [".headline + .headline", ".houses"]) {
           const { y, height } = (await tab.page.locator(part).boundingBox())!;
           assert.ok(y + height < look.height * 0.9, part);

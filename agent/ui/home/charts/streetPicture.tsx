@@ -109,7 +109,7 @@ function LargeHouse(props: Readonly<{ house: House; height: number; receivedWh: 
       <b class="name">{house.isOwn ? t.street.you : homeName(house.name)}</b>
       <small>
         {house.isDso && <DsoBadge />}{" "}
-        <span class={house.isOnline ? "wide-only" : undefined}>{roleText(house)}</span>
+        <span class={house.isOnline && !house.isDso ? "wide-only" : "role"}>{roleText(house)}</span>
       </small>
     </li>
   );
