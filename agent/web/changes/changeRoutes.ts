@@ -8,21 +8,26 @@ import { type Context, Hono } from "hono";
 import * as z from "zod";
 import { passphraseFor } from "../../api/boundPassphrase.ts";
 import { type ChangeView, changeIds } from "../../api/changes.ts";
+import { readHouseholds } from "../../app/accounts/street/households.ts";
+import { isStreet } from "../../app/accounts/street/streetAccounts.ts";
 import { ChangeError } from "../../app/admin/changeError.ts";
 import { planSigningAgain } from "../../app/admin/signAgain.ts";
+import { headState } from "../../app/ledger/reader/states.ts";
 import { waitingTransactions } from "../../app/prices/tariffStreet.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
 import { GRID_ADMIN, transactionId } from "../../core/ledger/state/transaction.ts";
+import { isMemberId } from "../../core/membership/address.ts";
 import { knownPlainName } from "../../core/membership/aliases.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import { isOwner, ownerOrInstaller } from "../access/visitors.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
 import { withValidBody } from "../guards.ts";
+import type { PageModules } from "../pageModules.ts";
 import type { PageParts } from "../pageParts.ts";
 import type { PriceModules } from "../prices/priceModules.ts";
 import { signPricesRequest } from "../requestSchemas.ts";
-import { type ChangeList, contentOf, type SigningReview } from "./changeViews.ts";
+import { type ChangeList, contentOf, type NamedStreet, type SigningReview } from "./changeViews.ts";
 
 /** A setup session sees the kinds of change that it can make itself. */
 const FOR_INSTALLERS = ["policy", "roster"];
@@ -45,7 +50,9 @@ export function changeRoutes(parts: PageParts): Hono {
         return context.json(await act(asked));
       }),
     );
-  app.get("/", async (context) => context.json(await listOf(modules, await visibleChanges(parts, context))));
+  app.get("/", async (context) =>
+    context.json(await listOf(parts.modules, await visibleChanges(parts, context))),
+  );
   serve("/dismiss", idsRequest, async ({ ids }) => {
     await modules.agent().markChangesSeen({ ids });
     return { ids };
@@ -65,15 +72,40 @@ async function visibleChanges(parts: PageParts, context: Context): Promise<reado
   return changes.filter(({ signer, kind }) => signer === GRID_ADMIN && FOR_INSTALLERS.includes(kind));
 }
 
-async function listOf(modules: PriceModules, views: readonly ChangeView[]): Promise<ChangeList> {
-  const street = await streetOf(modules);
-  const changes = views.flatMap(({ signed, ...view }) =>
-    waitingTransactions({ waitingAdminTransactions: [signed] }).map(({ content }) => ({
-      ...view,
-      ...contentOf(content, view.what, street),
-    })),
+async function listOf(modules: PageModules, views: readonly ChangeView[]): Promise<ChangeList> {
+  const street = await streetOf(modules.prices);
+  const listWith = (names: NamedStreet["names"]) =>
+    views.flatMap(({ signed, ...view }) =>
+      waitingTransactions({ waitingAdminTransactions: [signed] }).map(({ content }) => ({
+        ...view,
+        ...contentOf(content, view.what, { ...street, names }),
+      })),
+    );
+
+  // Only the membership history names a home that has joined and left again, and reading it takes longer.
+  const changes = listWith(street.names);
+  const lacksName = changes.some(({ lines }) => lines?.some(({ subject }) => subject === null));
+  return {
+    mode: street.genesis.mode,
+    currency: street.currency,
+    changes: lacksName ? listWith(await namesOfAllKeys(modules, street)) : changes,
+  };
+}
+
+/** Returns the name of the home for each key that a member has ever had. */
+async function namesOfAllKeys({ site }: PageModules, { names, displayNames }: NamedStreet) {
+  const context = await site.street();
+  if (!(await isStreet(site.ledger, context))) return names;
+
+  const households = await readHouseholds(
+    site.ledger,
+    context,
+    await headState({ source: site.ledger, context }),
   );
-  return { mode: street.genesis.mode, currency: street.currency, changes };
+  const named = households
+    .filter(({ name }) => !isMemberId(name))
+    .flatMap(({ name, keys }) => [...keys].map((key) => [key, shownName(name, displayNames)] as const));
+  return new Map<string, string>([...named, ...names]);
 }
 
 async function planOf(modules: PriceModules, ids: readonly string[]) {
