@@ -9,6 +9,7 @@ import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { lanAddresses } from "../adapters/mdns/mdnsSocket.ts";
 import { passedDescriptor } from "../adapters/systemd/notifyProtocol.ts";
 import { hasRefusedChange } from "../api/changes.ts";
+import { hasLeft } from "../api/hasLeft.ts";
 import { isOnLoopback } from "../app/meters/networkDevices.ts";
 import type { MeterDependencies, PageRun, RunningPage } from "../cli/shared/dependencies.ts";
 import { hasWatchedParent } from "../cli/shared/terminal/parentWatch.ts";
@@ -226,6 +227,7 @@ async function agentState(socketPath: string): Promise<AgentState | null> {
         () => undefined,
       ),
     admission: status.admission,
+    hasLeft: hasLeft(status),
     hasRefusedChange: hasRefusedChange(status),
     height: status.ledger.height,
     isClockSet: status.clock !== "unsynchronised",

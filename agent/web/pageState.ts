@@ -117,6 +117,8 @@ export type AgentState = {
   readonly joining?: readonly JoiningHome[] | undefined;
   /** Present while this home is accepted but not a member yet. */
   readonly admission?: AdmissionView | undefined;
+  /** True if this home's membership has ended. */
+  readonly hasLeft?: boolean;
   /** The number of blocks in the ledger. */
   readonly height: number;
   readonly isClockSet: boolean;

@@ -1,16 +1,20 @@
 /** Tests the household dashboard in difficult states on the narrowest phone, with a fake agent and invented figures. */
+import { readFile } from "node:fs/promises";
+import { basename } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { HouseholdApi } from "../../agent/api/household/endpoints.ts";
 import type { StatusView } from "../../agent/api/status.ts";
 import type { TariffView } from "../../agent/api/tariff.ts";
 import type { OwnBillsView } from "../../agent/app/accounts/delivery/ownBills.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { eventually } from "../support/base/until.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { type FakeHome, RUNNING, SILENT, SOLAR, withFakeHome } from "../support/browser/fakeHome.ts";
 import { pageFlaws } from "../support/browser/pageFlaws.ts";
 import { hashAt, healthWith, POLICIES, statusAt, TARIFF } from "../support/fakes/fakeAgentView.ts";
 import { fakeDay, NAMED } from "../support/fakes/fakeDay.ts";
+import { fakeStreet } from "../support/fakes/fakeStreet.ts";
 import { surplusAdvice } from "../support/fakes/surplusAdvice.ts";
 
 const SMALL_PHONE = { width: 320, height: 568 };
@@ -287,6 +291,92 @@ test("a German owner sees the neighbours in the picture, whole names, bills, and
   const first = { ...NAMED, meters: [{ ...SOLAR, role: "consumption" as const, activePowerW: 2_000 }] };
   const day = fakeDay({ consumed: 500, fromNeighbours: 500 });
   await withFakeHome(browser, { look: SMALL_PHONE, language: "de-DE", isOwner: true, first, ...day, act });
+});
+
+for (const [language, title] of [
+  ["en-GB", "Your home has left the street"],
+  ["de-DE", "Ihr Haushalt hat die Gemeinschaft verlassen"],
+] as const)
+  test(`a home that has left is told so on every screen, and nothing about its street (${language})`, async () => {
+    const act = async (tab: Tab) => {
+      const homes = { hasLeft: true, displayNames: {} };
+      await tab.page.route("**/admin/homes", (route) => route.fulfill({ json: homes }));
+      const screens = {
+        now: ".figure",
+        history: ".bars",
+        neighbours: "h1",
+        money: "section",
+        data: "section",
+        health: ".parts",
+        admin: ".lead",
+        "admin/invite": ".lead",
+      };
+      for (const [screen, part] of Object.entries(screens)) {
+        await tab.evaluate(`location.hash = "#/${screen}"`);
+        await tab.waitsFor(`document.querySelector("main ${part}") !== null`);
+        await shows(tab, title);
+        const text = await tab.evaluate("document.querySelector('main').innerText");
+        assert.is(text.split(title).length, 2, screen);
+        assert.not.match(
+          text,
+          /online|offline|DSO|catches up|of \d+ gateways|von \d+ Gateways|Invite|einladen/i,
+          screen,
+        );
+      }
+    };
+    const { first } = fakeStreet(4, 3);
+    const health = healthWith(["warning", "MEMBERSHIP_ENDED"]);
+    const home = { look: SMALL_PHONE, language, isOwner: true, agent: {}, figures: FIGURES, act };
+    await withFakeHome(browser, { ...home, first: { ...first, health } });
+  });
+
+test("a German CSV has German values, and a month's file is named after the month", async () => {
+  const lines = [
+    { ...LINE, kind: "payment", counterparty: null, reason: "2027-01-31, returned" },
+    { ...LINE, kind: "payment", counterparty: null, reason: "Rückzahlung" },
+    { ...LINE, counterparty: "oak-2", cause: "own-reading" },
+  ].map((line, at) => ({ ...line, reference: `1-1-t${at}` }));
+  const figures = { ...FIGURES, lines: async () => ({ before: null, lines }) } as never;
+  const act = (tab: Tab) =>
+    withTemporaryDirectory(async (directory) => {
+      await tab.evaluate("location.hash = '#/money/month'");
+      await tab.press("CSV herunterladen");
+      const path = await tab.saveDownload(directory);
+      const rows = (await readFile(path, "utf8"))
+        .trim()
+        .split(/\r?\n/)
+        .slice(1)
+        .map((row) => row.split(";"));
+      assert.match(basename(path), /^edso-\d{4}-\d\d\.csv$/);
+      assert.equal(
+        rows.map((row) => [row[2], row[3], row.at(-1)]),
+        [
+          ["Verkauf an Nachbarn", "oak-2", "Ihr verspäteter Messwert"],
+          ["Zahlung", "Rückzahlung", ""],
+          ["Zahlung", "31.01.2027, Rückbuchung", ""],
+        ],
+      );
+    });
+  await withFakeHome(browser, { look: SMALL_PHONE, language: "de-DE", first: {}, agent: {}, figures, act });
+});
+
+test("an entry for a gap shows no closing reading, because the meter may have been replaced", async () => {
+  const late = { from: RUNNING - 4, to: RUNNING, rule: "no-prices", parts: [], nettedWh: 0, excludedWh: 0 };
+  const proof = (cause: string) => ({
+    line: { ...LINE, reference: "1-1-c0", kind: "correction", counterparty: null, late: { ...late, cause } },
+    meters: [{ role: "consumption", startWh: [11_000], endWh: [18_500] }],
+  });
+  const act = async (tab: Tab) => {
+    await tab.page.route("**/proofs/*", (route) =>
+      route.fulfill({ json: proof(route.request().url().split("/").at(-1)!) }),
+    );
+    await tab.evaluate("location.hash = '#/why/reported-late'");
+    await shows(tab, "18.500", "your meters’ displays");
+    await tab.evaluate("location.hash = '#/why/gap'");
+    await shows(tab, "both the old and the new meter", "7.500");
+    assert.not.match(await tab.evaluate("document.body.innerText"), /18\.500|displays/);
+  };
+  await withHome({}, "en-GB", act);
 });
 
 test("a day of 25 hours with negative prices has every hour in the chart and its table, in German", async () => {

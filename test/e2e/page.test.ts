@@ -167,9 +167,14 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<string> {
   // A user who reloads the page or loses the phone still gets the key.
   await founder.page.reload();
   await withTemporaryDirectory((phone) => saveAdminKey(founder, phone));
-  await founder.sees("Lindenstraße, 2 homes");
-  // The neighbour learns the typed name from the agents, which do not run here.
-  await neighbour.sees("lindenstrasse, 2 homes");
+  // The typed name reaches the neighbour through the agents, which do not run here.
+  for (const [tab, name] of [
+    [founder, "Lindenstraße"],
+    [neighbour, "lindenstrasse"],
+  ] as const) {
+    await tab.sees("Setup is complete");
+    await tab.sees(name);
+  }
   return words;
 }
 

@@ -259,6 +259,33 @@ test("with settings that it cannot write, the wizard says who can, and leaves th
   });
 });
 
+test("the last step counts the homes only from a ledger that has this home, and says when it has left", () =>
+  withPage({}, async ({ url }) => {
+    const tab = await browser.open("about:blank", SMALL_PHONE);
+    const running = { height: 3, isClockSet: true, meters: [], connected: 2, others: 2 };
+    const place = { kind: "member", name: "elm-3", microgridId: "elm", members: ["elm-1"], code: OWN_CODE };
+    let agent: object | null = null;
+    await tab.page.route("**/page/v1/state", async (route) => {
+      const response = await route.fetch();
+      await route.fulfill(
+        response.ok() ? { json: { ...(await response.json()), place, agent } } : { response },
+      );
+    });
+    const leadIs = (lead: string) =>
+      tab.waitsFor(`document.querySelector(".lead")?.textContent === "${lead}"`);
+
+    await tab.go(`${url}/#${OWN_CODE}`);
+    await leadIs("elm");
+    agent = { ...running, homes: ["elm-1", "elm-2", "elm-3"] };
+    await leadIs("elm, 3 homes");
+    agent = { ...running, homes: ["elm-1"] };
+    await leadIs("elm");
+    agent = { ...running, homes: ["elm-1", "elm-2"], hasLeft: true };
+    await tab.sees("This home has left the street");
+    await tab.page.unrouteAll({ behavior: "ignoreErrors" });
+    await tab.close();
+  }));
+
 test("an invited household reads what strangers can learn before it joins, and can decline", () => {
   const agreed: boolean[] = [];
   const refuse = () => Promise.reject(new InvitationError("INVITATION_NOT_FOUND"));

@@ -4,6 +4,7 @@
  */
 
 import type { Finding } from "../../api/diagnostics.ts";
+import { hasLeft } from "../../api/hasLeft.ts";
 import type { StatusView } from "../../api/status.ts";
 import {
   configHiddenBy,
@@ -103,10 +104,12 @@ function checksOf(examined: Examined, { agent, isStarting }: Asked): readonly Ch
       status === null ? [findingsOf(check).unknown("not checked, because no agent responds")] : run(status),
   ];
   const ofMember: typeof ofAgent = (check, run) =>
-    ofAgent(
-      check,
-      status?.admission ? () => [findingsOf(check).unknown("not checked until this home is active")] : run,
-    );
+    ofAgent(check, (reported) => {
+      if (reported.admission) return [findingsOf(check).unknown("not checked until this home is active")];
+      return hasLeft(reported)
+        ? [findingsOf(check).unknown("not checked, because this home has left")]
+        : run(reported);
+    });
   // A starting agent is about to open its TCP and serial ports, so a check would give wrong results or block
   // the agent.
   const unlessStarting = (check: Finding["check"], run: () => Found): Check => [

@@ -2,6 +2,7 @@
  * The screen of `edso top`. The most urgent lines come first, so that they stay visible in a small terminal.
  */
 
+import { hasLeft } from "../../api/hasLeft.ts";
 import type { IntervalView } from "../../api/interval.ts";
 import type { StatusView } from "../../api/status.ts";
 import { clockText, faultText, localTime } from "../../app/doctor/statusText.ts";
@@ -40,7 +41,7 @@ export function topLines(status: StatusView, newest: IntervalView | null): reado
     "",
     ...meterLines(status),
     "",
-    ...peerLines(status),
+    ...(hasLeft(status) ? [] : peerLines(status)),
   ].map(escapeControls);
 }
 

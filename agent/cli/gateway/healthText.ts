@@ -1,5 +1,6 @@
 /** Formats the agent's verdict and its faults. `edso status`, `edso doctor` and `edso top` share these texts. */
 
+import { hasLeft } from "../../api/hasLeft.ts";
 import type { FaultView } from "../../api/health.ts";
 import type { StatusView } from "../../api/status.ts";
 import { faultText, needsNoAction } from "../../app/doctor/statusText.ts";
@@ -24,7 +25,10 @@ export function verdictLine(status: StatusView, hasColour: boolean): string {
     faults.filter((one) => one.severity === wanted && !needsNoAction(one)).length;
   const name = paint(escapeControls(shownName(status.name, status.displayNames)), "bold", hasColour);
   const [mark, colour] = MARKS[verdict];
-  return `${paint(mark, colour, hasColour)} ${name} ${verdictText(count("error"), count("warning"), isWaiting)}`;
+  const says = hasLeft(status)
+    ? "has left the street."
+    : verdictText(count("error"), count("warning"), isWaiting);
+  return `${paint(mark, colour, hasColour)} ${name} ${says}`;
 }
 
 /**

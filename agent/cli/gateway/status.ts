@@ -2,6 +2,7 @@
 
 import { Command } from "commander";
 import type { MandateView } from "../../api/governance.ts";
+import { hasLeft } from "../../api/hasLeft.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
 import { clockText, localTime, releasesText, TRIAL_ADVICE, trialText } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
@@ -57,17 +58,18 @@ export function statusText(
     `  street       ${streetText(status)}, ${microgrid.mode}, chain ${microgrid.chainId}`,
     ...epochLines(status, hasColour),
     roleLine(status),
-    ...protocolVersionLines(status.rules, hasColour),
-    ...officeLines(status),
+    ...ofStreet(status, [...protocolVersionLines(status.rules, hasColour), ...officeLines(status)]),
     `  ledger       height ${ledger.height}, head ${ledger.head}, ${last}`,
     ...(ledger.base === 0
       ? []
       : [`               starts at block ${ledger.base}, from a state that a quorum certified`]),
     ...diskLines(status),
-    `  consensus    height ${agreement.height}, round ${agreement.round} since ${localTime(agreement.since)}`,
-    ...(status.admission ? [] : connectionLines(status, hasColour)),
-    ...syncLines(status, hasColour),
-    ...bftLines(status, hasColour),
+    ...ofStreet(status, [
+      `  consensus    height ${agreement.height}, round ${agreement.round} since ${localTime(agreement.since)}`,
+      ...(status.admission ? [] : connectionLines(status, hasColour)),
+      ...syncLines(status, hasColour),
+      ...bftLines(status, hasColour),
+    ]),
     clockLine(status),
     `  outbox       ${readings} for a block`,
     ...indented(meterLines(status)),
@@ -126,10 +128,10 @@ function mainFacts(status: StatusView, hasColour: boolean): readonly (readonly s
     [`  street       ${streetText(status)}, ${microgrid.mode}, edso ${version}`],
     epochLines(status, hasColour),
     [roleLine(status)],
-    status.office === null ? [] : [dsoLine(status.office.dsoName, status)],
-    protocolVersionLines(rules, hasColour),
-    [`  ledger       height ${ledger.height}`, ...syncLines(status, hasColour)],
-    status.admission ? [] : [votersLine(status)],
+    ofStreet(status, status.office === null ? [] : [dsoLine(status.office.dsoName, status)]),
+    ofStreet(status, protocolVersionLines(rules, hasColour)),
+    [`  ledger       height ${ledger.height}`, ...ofStreet(status, syncLines(status, hasColour))],
+    ofStreet(status, status.admission ? [] : [votersLine(status)]),
     [clockLine(status)],
     uploads,
     all.length > MAX_METERS_SHOWN ? [`  meters       ${counts.join(", ")}`] : indented(meterLines(status)),
@@ -140,8 +142,13 @@ function mainFacts(status: StatusView, hasColour: boolean): readonly (readonly s
     regionLines(status.region).slice(0, 1),
     ...consequences,
     reachLines(status).slice(0, 1),
-    releaseLines(status),
+    ofStreet(status, releaseLines(status)),
   ];
+}
+
+/** Drops lines about the present state of the street if the gateway has left it, and so no longer learns of that state. */
+function ofStreet(status: StatusView, lines: readonly string[]): readonly string[] {
+  return hasLeft(status) ? [] : lines;
 }
 
 function connectionLines(status: StatusView, hasColour: boolean): readonly string[] {

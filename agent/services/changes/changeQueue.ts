@@ -19,6 +19,7 @@ import type { Submitted } from "../../api/changes.ts";
 import { Turns } from "../../base/turns.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
+import { isFormerMember } from "../../core/ledger/state/movedOut.ts";
 import {
   GRID_ADMIN,
   isSameTransaction,
@@ -30,6 +31,7 @@ import {
   lastSequence,
   validateTransaction,
 } from "../../core/ledger/transactions/validateTransaction.ts";
+import type { RosterMember } from "../../core/membership/roster.ts";
 import { learnSealed, sealPlainNamesOf } from "../../core/membership/sealedDirectory.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
 import type { Change, ChangeStore } from "../../ports/changeStore.ts";
@@ -66,6 +68,7 @@ const STORE_HEARD_AFTER_MS = 1_000;
 /** The dependencies of {@link ChangeQueue}. */
 export type ChangeQueueModules = SubmissionModules &
   ScheduleModules & {
+    readonly enrolled: Pick<RosterMember, "id">;
     readonly ledger: Pick<LedgerService, "onHeight">;
     readonly store: Pick<LedgerStore, "block" | "base">;
     /** If absent, the changes are kept in memory. */
@@ -227,7 +230,12 @@ export class ChangeQueue {
     batch: readonly Submitted[],
     { inVain = "refused", replaces = [] }: SubmitOptions,
   ): Promise<Verdict<readonly Change[]>> {
-    const { ledger, logger } = this.#modules;
+    const { ledger, enrolled, logger } = this.#modules;
+
+    // No neighbour listens to a former member, so the change would wait forever.
+    if (isFormerMember(ledger, enrolled.id))
+      return reject("MEMBERSHIP_ENDED", "submit the change on the gateway of a member");
+
     const repeatable = this.#validateReplaced(replaces);
     if (repeatable.kind !== "accept") return repeatable;
     for (const { enclosure } of batch) learnSealed(ledger.next.genesis, enclosure);

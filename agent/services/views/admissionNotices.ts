@@ -2,7 +2,7 @@
 import type { AdmissionView } from "../../api/joining.ts";
 import type { NoticeView } from "../../api/status.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
-import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
+import { isFormerMember } from "../../core/ledger/state/movedOut.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 
@@ -32,7 +32,7 @@ export function admissionOf({ admission, ledger }: AdmissionFacts): AdmissionVie
 /** Returns the one notice of a gateway that is not a member. */
 export function admissionNotices(facts: AdmissionFacts): readonly NoticeView[] {
   if (facts.ledger.next.roster.byId.has(facts.enrolled.id)) return [];
-  if (isFormerMember(facts)) {
+  if (isFormerMember(facts.ledger, facts.enrolled.id)) {
     const { what, next } = CODES.MEMBERSHIP_ENDED;
     return [{ code: "MEMBERSHIP_ENDED", says: what, next }];
   }
@@ -50,10 +50,10 @@ export function withoutEffectsOfWaiting<Found extends { readonly code: string }>
   facts: AdmissionFacts,
   found: readonly Found[],
 ): readonly Found[] {
-  const isOutside = admissionOf(facts) !== null || isFormerMember(facts);
-  return isOutside ? found.filter(({ code }) => !OF_MEMBERS.test(code)) : found;
+  return isOutside(facts) ? found.filter(({ code }) => !OF_MEMBERS.test(code)) : found;
 }
 
-function isFormerMember({ ledger, enrolled }: AdmissionFacts): boolean {
-  return !ledger.next.roster.byId.has(enrolled.id) && hasMovedOut(ledger.state, enrolled.id);
+/** Returns true if this gateway waits for its admission, or has left. */
+export function isOutside(facts: AdmissionFacts): boolean {
+  return admissionOf(facts) !== null || isFormerMember(facts.ledger, facts.enrolled.id);
 }

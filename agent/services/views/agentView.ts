@@ -30,7 +30,7 @@ import type { RecordsOnDemand } from "../records/onDemand.ts";
 import type { Copies } from "../records/startCopies.ts";
 import type { Uploads } from "../region/onDemand.ts";
 import type { Controllers } from "../surplus/startControllers.ts";
-import { admissionOf } from "./admissionNotices.ts";
+import { admissionOf, isOutside } from "./admissionNotices.ts";
 import { bidApi } from "./bidApi.ts";
 import { changesApi } from "./changesApi.ts";
 import { councilApi } from "./councilApi.ts";
@@ -156,7 +156,8 @@ async function statusOf(modules: AgentViewModules): Promise<StatusView> {
     }),
     health,
     ...street,
-    ...(admission && { admission, reach: [] }),
+    ...(admission && { admission }),
+    ...(isOutside(modules) && { reach: [] }),
     ...metersOf(modules, isLedgerCurrent(ledger.state, street.sync)),
     ...(counterMismatches.length > 0 && { counterMismatches }),
     ...disconnectionsView(modules),

@@ -9,6 +9,7 @@ import {
   newestEpoch,
   rosterWithPendingChange,
 } from "../../core/ledger/state/context.ts";
+import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
 import type { OfficeRecord } from "../../core/ledger/state/officeRecord.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { baseHeight } from "../../core/membership/epoch.ts";
@@ -22,7 +23,7 @@ import type { Outbox } from "../../ports/outbox.ts";
 import type { Transport } from "../../ports/transport.ts";
 import type { Refusals } from "../base/refusals.ts";
 import type { ActiveBlocker } from "../voting/votingBlockers.ts";
-import { mandateView, namesOf } from "./governanceView.ts";
+import { mandateView } from "./governanceView.ts";
 
 /** The inputs of the status. */
 export type StatusFacts = {
@@ -87,7 +88,7 @@ export function statusView(
       since: rfc3339(progress.sinceMs),
       ownVotes: facts.votesCast,
     },
-    office: state.office === null ? null : officeView(context, state.office),
+    office: state.office === null ? null : officeView(context, state, state.office),
     curtailment: facts.curtailment,
     outboxReadings: facts.outbox.pending().length,
     gossip: Object.entries(transport.counters()).flatMap(([channel, verdicts]) =>
@@ -100,7 +101,10 @@ export function statusView(
 /** Returns why this gateway is not a voter on the roster, or null if it is one. */
 function notVoterReason(context: LedgerContext, state: LedgerState, self: RosterMember): string | null {
   if (context.voters.voters.some(({ id }) => id === self.id)) return null;
-  if (!context.roster.byId.has(self.id)) return "not a member of the street yet";
+  if (!context.roster.byId.has(self.id))
+    return hasMovedOut(state, self.id)
+      ? "no longer a member of the street"
+      : "not a member of the street yet";
   if (
     [state.roster, rosterWithPendingChange(state)].some(({ awaitingVote }) => awaitingVote?.includes(self.id))
   )
@@ -125,8 +129,10 @@ function participationView(
   };
 }
 
-function officeView(context: LedgerContext, office: OfficeRecord): OfficeView {
-  const nameOf = namesOf(context);
+function officeView(context: LedgerContext, state: LedgerState, office: OfficeRecord): OfficeView {
+  // The DSO of the newest block may have left the street with that block.
+  const enrolledName = memberNames(context.genesis, state.roster);
+  const nameOf: typeof enrolledName = (id) => context.roster.byId.get(id)?.name ?? enrolledName(id);
   const { dso, term, mandate } = office;
   return {
     dso,

@@ -14,7 +14,7 @@ import { askHousehold } from "../gateway.ts";
 import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { hash, routeParts } from "../shared/route.ts";
 import { Gaps } from "./gaps.tsx";
-import { Homes } from "./homes.tsx";
+import { FormerHome, Homes } from "./homes.tsx";
 import { InviteScreen } from "./inviteScreen.tsx";
 import { texts } from "./messages.ts";
 import { Move } from "./move.tsx";
@@ -57,13 +57,13 @@ export function AdminPage(): VNode {
     return page<RegionPageView>(texts.region.title, "region", (data) => <Region {...data} />);
   if (screen === "recovery")
     return page<RecoveryPageView>(texts.recovery.title, "recovery", (data) => <Recovery {...data} />);
-  if (screen === "upgrade")
-    return page<HomesView>(texts.upgrade.title, "homes", (data) => <UpgradeScreen {...data} />);
   if (screen === "gaps")
     return page<GapsView>(texts.gaps.title, `gaps/${item}`, (data) => (
       <Gaps {...data} name={item} back={back} />
     ));
-  return page<HomesView>(texts.homes.title, "homes", (data) =>
-    screen === "invite" ? <InviteScreen {...data} name={item} back={back} /> : <Homes {...data} />,
-  );
+  return page<HomesView>((screen === "upgrade" ? texts.upgrade : texts.homes).title, "homes", (data) => {
+    if (data.value.hasLeft) return <FormerHome />;
+    if (screen === "upgrade") return <UpgradeScreen {...data} />;
+    return screen === "invite" ? <InviteScreen {...data} name={item} back={back} /> : <Homes {...data} />;
+  });
 }

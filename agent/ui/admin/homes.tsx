@@ -59,6 +59,17 @@ export function Homes(page: PageData<HomesView>): VNode {
   );
 }
 
+/** Takes the place of the list on the gateway of a home that has left. */
+export function FormerHome(): VNode {
+  return (
+    <>
+      <Title text={texts.homes.title} />
+      <p class="lead">{texts.homes.hasLeft}</p>
+      <LinkRow href="#/admin/reset" text={texts.reset.title} />
+    </>
+  );
+}
+
 /** A street's first treasurer gets to the accounts from here, because the navigation does not offer them yet. */
 function OtherLinks({ isSite, keepsAccounts }: OwnerState): VNode {
   return (

@@ -2,9 +2,11 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { Icon } from "../home/components.tsx";
+import { WithHealth } from "../home/health/withHealth.ts";
 import { homeName, isLost, lastEvent } from "../home/live.ts";
 import { t } from "../home/messages.ts";
 import { signOut } from "../home/owner.ts";
+import { hasLeft } from "../home/situation.ts";
 import { useAction } from "../shared/action.ts";
 import { Button, type Children, FormFault, LinkButton } from "../shared/form.tsx";
 import { isolateName, number } from "../shared/format.ts";
@@ -34,7 +36,10 @@ export function Frame({ name, guide = "dashboard", isBusy, children, ...props }:
     <div class={`frame ${props.class ?? ""}`}>
       <Header name={name} />
       <Navigation {...props} areas={areas} />
-      <main aria-busy={isBusy}>{children}</main>
+      <main aria-busy={isBusy}>
+        <MovedOut />
+        {children}
+      </main>
       <Footer
         guide={guide}
         linksAdmin={right.value === "change" && areas.includes("settings") && !areas.includes("admin")}
@@ -60,6 +65,11 @@ function Header({ name }: Pick<Props, "name">): VNode {
       )}
     </header>
   );
+}
+
+function MovedOut(): VNode | null {
+  if (!lastEvent.value || !hasLeft(lastEvent.value)) return null;
+  return <WithHealth fallback={() => null}>{({ MovedOutNotice }) => <MovedOutNotice />}</WithHealth>;
 }
 
 /** A phone shows the areas at the top and the tabs at the bottom. A wide screen shows both in one sidebar. */

@@ -8,6 +8,7 @@ import { HelpLink } from "../shared/manualLinks.tsx";
 import { hash, routeParts, useHeadingFocus, useTitle } from "../shared/route.ts";
 import { RecoveryCode } from "../signIn/recoveryCode.tsx";
 import { Head, ICONS, Title } from "./components.tsx";
+import { WithHealth } from "./health/withHealth.ts";
 import { type LastEvent, liveOf, useLastEvent } from "./live.ts";
 import { t } from "./messages.ts";
 import { TopNotice } from "./notices.tsx";
@@ -31,11 +32,11 @@ const Later = onDemand(async () => {
   return screens;
 });
 
+const WithAdmission = onDemand(() => import("./admissionNotice.tsx"));
 const WithNow = onDemand(() => import("./screens/now.tsx"));
 const WithSignIn = onDemand(() =>
   Promise.all([import("../signIn/setPassword.tsx"), import("../signIn/signIn.tsx")]),
 );
-const WithHealth = onDemand(async () => (await import("./health/health.tsx")).loadHealth());
 
 export function Dashboard(): VNode {
   const status = useLastEvent();
@@ -56,7 +57,9 @@ export function Dashboard(): VNode {
       </main>
     );
   const admission = status?.home?.admission;
-  const joining = admission && <Later>{({ AdmissionNotice }) => <AdmissionNotice view={admission} />}</Later>;
+  const joining = admission && (
+    <WithAdmission>{({ AdmissionNotice }) => <AdmissionNotice view={admission} />}</WithAdmission>
+  );
   const fault = status && (
     <WithHealth fallback={() => null}>{({ FaultNotice }) => <FaultNotice status={status} />}</WithHealth>
   );

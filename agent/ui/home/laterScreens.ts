@@ -1,5 +1,4 @@
 /** The screens that the dashboard loads on first use, so that the first screen appears sooner. */
-export { AdmissionNotice } from "./admissionNotice.tsx";
 export { loadLaterTexts } from "./laterTexts.ts";
 export { Compare } from "./screens/compare.tsx";
 export { MyData } from "./screens/data.tsx";

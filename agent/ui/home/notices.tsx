@@ -5,7 +5,7 @@ import { amount, energy } from "../shared/format.ts";
 import { intervalText } from "./components.tsx";
 import { isLost, type LastEvent, type Live, liveOf } from "./live.ts";
 import { t, unitWord } from "./messages.ts";
-import { creditLeft, dueOrder } from "./situation.ts";
+import { creditLeft, dueOrder, hasLeft } from "./situation.ts";
 
 /** The fraction of the credit limit above which the user is warned. */
 const NEAR_LIMIT = 0.8;
@@ -41,7 +41,8 @@ type Props = {
  */
 export function TopNotice({ status, tab, joining, fault }: Props): ComponentChildren {
   if (isLost.value) return <NoticeBox kind="bad" title={t.notices.lost} text={t.notices.lostText} />;
-  if (status === null) return null;
+  // The frame has the notice of a home that has left.
+  if (status === null || hasLeft(status)) return null;
   if (tab === "health") return joining;
   if (status.health[0]?.state === "bad") return fault;
   const live = liveOf(status);

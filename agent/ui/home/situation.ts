@@ -18,6 +18,11 @@ export function creditLeft({ home: { account } }: Live): number | null {
   return Math.max(0, Number(account.balance) + Number(account.creditLimit));
 }
 
+/** Returns true if the home's membership has ended. The gateway then no longer learns anything about the street. */
+export function hasLeft({ health }: Pick<Live, "health">): boolean {
+  return health.some(({ causes }) => causes.some(({ code }) => code === "MEMBERSHIP_ENDED"));
+}
+
 export function isPowerCurrent({ power, seconds }: Live): boolean {
   return power?.isCurrent === true && power.ageSeconds + seconds <= OLD_SECONDS;
 }

@@ -152,6 +152,7 @@ export const de: Texts = {
     street: (street, count) => `${street}, ${homes(count)}`,
     code: (code: string) => `Neuer Einrichtungscode: ${code}`,
     codeText: "Der bisherige Einrichtungscode ist nicht mehr gültig.",
+    hasLeft: "Dieser Haushalt hat die Gemeinschaft verlassen",
     hasNot: "Noch nicht erreicht",
     hasNotText:
       "Noch nicht erreichte Gateways erhalten die Konfiguration der Gemeinschaft automatisch, sobald sie online sind. Lassen Sie dieses Gateway bis dahin eingeschaltet.",

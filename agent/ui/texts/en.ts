@@ -146,6 +146,7 @@ export const en = {
     street: (street: string, count: number) => `${street}, ${homes(count)}`,
     code: (code: string) => `New setup code: ${code}`,
     codeText: "The previous setup code no longer works.",
+    hasLeft: "This home has left the street",
     hasNot: "Not reached yet",
     hasNotText:
       "A gateway that has not been reached receives the street’s configuration automatically when it comes online. Leave this gateway on until then.",

@@ -35,12 +35,16 @@ export function SetupComplete({ state, place }: Props): VNode {
   const isRestored = draft.value.start === "restore";
   const needsHomes = !isRestored && !hasInvited && homes.every((name) => name === place.name);
   const fault: GatewayFault | null = admitting.fault;
+  if (agent?.hasLeft) return <MovedOut street={street} />;
+
+  // The genesis lists only the founders, and a ledger without this home is still being fetched.
+  const isCountKnown = !admission && agent?.homes?.includes(place.name) === true;
   return (
     <>
       <Heading
         step={3}
         title={hasFailed ? t.invited.title : t.settled.title}
-        lead={admission ? street : t.settled.street(street, homes.length)}
+        lead={isCountKnown ? t.settled.street(street, homes.length) : street}
       />
       {admission ? <OwnAdmission {...admission} /> : <StreetNotices state={state} />}
       {(agent?.isClockSet === false || fault?.refusal?.code === "FOUNDING_CLOCK") && (
@@ -61,6 +65,15 @@ export function SetupComplete({ state, place }: Props): VNode {
       <WhatToKeep />
       {agent !== null && <Details {...agent} />}
       <HeldKey signer="key-file" />
+    </>
+  );
+}
+
+function MovedOut({ street }: { readonly street: string }): VNode {
+  return (
+    <>
+      <Heading step={3} title={t.settled.hasLeft} lead={street} />
+      <LinkRow href="#/admin" text={texts.complete.admin} />
     </>
   );
 }

@@ -23,6 +23,8 @@ export type StreetFrame = {
 
 export type HomesView = StreetFrame & {
   readonly homes: readonly Home[];
+  /** True if this gateway's own home has left, so that it cannot administer the street. */
+  readonly hasLeft: boolean;
   /** False while this gateway receives no blocks, so that the states may be out of date. */
   readonly isSettling: boolean;
   readonly changes: { readonly waiting: number; readonly refused: number };

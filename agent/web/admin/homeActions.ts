@@ -1,5 +1,6 @@
 /** Reads the street for the administration area, and reviews and signs changes of its homes and its upgrade. Loaded on demand. */
 
+import { hasLeft } from "../../api/hasLeft.ts";
 import { moveProgress } from "../../app/accounts/moves/moveProgress.ts";
 import { planMoveOut } from "../../app/accounts/moves/planMoveOut.ts";
 import { readHouseholds } from "../../app/accounts/street/households.ts";
@@ -40,6 +41,7 @@ export async function homesView(modules: PageModules): Promise<HomesView> {
   return {
     ...frame,
     homes: listHomes(facts),
+    hasLeft: hasLeft(status),
     isSettling: status.settlement.state === "settling",
     changes: {
       waiting: changes.filter(({ state }) => state === "waiting").length,

@@ -12,6 +12,7 @@ import { withdrawInvitation } from "../../../agent/app/founding/invitations/with
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import type { HomeChange } from "../../../agent/web/admin/adminRequests.ts";
 import type { GapsView, HomesView, MoveView } from "../../../agent/web/admin/adminViews.ts";
+import type { ChangeList } from "../../../agent/web/changes/changeViews.ts";
 import type { PageModules } from "../../../agent/web/pageModules.ts";
 import type { BilledStreet } from "../../support/accounts/billedStreet.ts";
 import { euros, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
@@ -105,7 +106,7 @@ test("a household with a gap moves out, and each step follows from the ledger an
 
 test("a successor has its own row and account, and only the treasurer's gateway reports on the accounts", () =>
   withTreasurer(
-    async ({ billed, directory, ok }) => {
+    async ({ billed, directory, ok, sign }) => {
       await withOwner(billed, directory, async (owner) => {
         const { homes } = await owner.get<HomesView>("homes");
         assert.equal(
@@ -121,6 +122,13 @@ test("a successor has its own row and account, and only the treasurer's gateway 
       await withNeighbour(billed, "dep3", async (owner) =>
         assert.equal((await owner.get<MoveView>("moves/0006")).books, { kind: "elsewhere", gateway: "dep1" }),
       );
+
+      // The successor is no founder, so only the membership history has its name once it has left too.
+      await sign("admin revoke dep6", 2);
+      await withOwner(billed, directory, async (owner) => {
+        const { changes } = await owner.get<ChangeList>("../changes");
+        assert.equal(changes.at(-1)?.lines, [{ kind: "revoke", subject: "dep6" }]);
+      });
     },
     { from: "2026-01-20", move: "2026-01-20 04:00", until: "2026-01-20 09:00" },
   ));
@@ -130,7 +138,9 @@ test("a reset needs the password and the name, and a membership that has ended o
     const asked = { name: "dep3", doubts: [] };
     await withNeighbour(billed, "dep3", async (owner, data) => {
       assert.is(await owner.reset({ ...asked, doubts: ["membership"] }), "RESET_REFUSED");
+      assert.is((await owner.get<HomesView>("homes")).hasLeft, false);
       await sign("admin revoke dep3", 2);
+      assert.is((await owner.get<HomesView>("homes")).hasLeft, true);
       assert.is(await owner.reset(asked, "another password"), "PAGE_PASSWORD_WRONG");
       assert.is(await owner.reset({ ...asked, name: "dep2" }), "RESET_UNCONFIRMED");
       await writeFile(join(data, "grid-admin.sealed"), "key");

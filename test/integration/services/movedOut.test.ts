@@ -1,6 +1,7 @@
 /** A gateway that receives no further blocks prunes by the clock, whether it has moved out or its street stands still. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
+import { statusText } from "../../../agent/cli/gateway/status.ts";
 import { isReduced } from "../../../agent/core/ledger/chain/reducedState.ts";
 import { openArchive } from "../../../agent/core/ledger/reports/archive.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
@@ -79,6 +80,29 @@ test("it is told that it has left, and keeps only its own part of the blocks and
   // The gateway still starts from that state.
   assert.equal(await basesAfter(street, 1), [ledger.height]);
   assert.equal(street.gateway("dep4").faults, []);
+  await street.stop();
+});
+
+test("a DSO that has left says nothing about the street's present state, and takes no change", async () => {
+  const street = await runningStreet(4);
+  const { dsoName } = (await street.gateway("dep1").agent.status()).office;
+  const { agent } = street.gateway(dsoName);
+  const revoke = (name, sequence) => {
+    const content = { kind: "roster", change: { kind: "revoke", member: idOf(name) } };
+    return signTransaction(street.context, { signer: GRID_ADMIN, sequence, content });
+  };
+  await agent.governance.take(revoke(dsoName, 1), "taken");
+  await street.pass(5, ENERGIES);
+
+  const status = await agent.status();
+  const text = statusText(status, false);
+  assert.is(status.office.dsoName, dsoName);
+  assert.match(text, `${dsoName} has left the street.`);
+  assert.match(text, "no longer a member of the street");
+  assert.not.match(text, /\byet\b.*street|street yet|online|offline|quorum|DSO|network/);
+
+  const other = dsoName === "dep1" ? "dep2" : "dep1";
+  assert.is((await agent.governance.take(revoke(other, 2), "taken")).code, "MEMBERSHIP_ENDED");
   await street.stop();
 });
 

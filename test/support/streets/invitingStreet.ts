@@ -149,6 +149,7 @@ export class InvitingStreet {
     this.#pool = transactionPool(this.#chain.context, () => 0);
     this.changes = new ChangeQueue({
       ledger: this,
+      enrolled: this.#chain.context.roster.members[0]!,
       clock: this.clock,
       logger: eventLog(),
       publish: () => {},

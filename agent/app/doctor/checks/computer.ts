@@ -4,6 +4,7 @@
 import { lstat, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Finding } from "../../../api/diagnostics.ts";
+import { hasLeft } from "../../../api/hasLeft.ts";
 import type { StatusView } from "../../../api/status.ts";
 import type { Config } from "../../../config/settings/schema.ts";
 import type { Machine } from "../../../ports/machine.ts";
@@ -74,7 +75,8 @@ export async function checkPorts(
     return [warn("CONFIG_NOT_IN_USE", `the agent is not listening on port ${wanted.join(", ")}`)];
 
   // Listening only on loopback is a fault only where it keeps the neighbours away.
-  const isAlone = status !== null && !status.admission && status.voters.connected < status.voters.quorum;
+  const isMember = status !== null && !status.admission && !hasLeft(status);
+  const isAlone = isMember && status.voters.connected < status.voters.quorum;
   if (isAlone && own.length > 0 && own.every(({ isLoopback }) => isLoopback))
     return [warn("LISTEN_LOOPBACK")];
 

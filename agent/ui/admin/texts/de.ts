@@ -13,6 +13,7 @@ export const de: typeof en = {
     accounts: "Kasse der Gemeinschaft",
     self: "dieses Gateway",
     dso: "berechnet den Handel (DSO)",
+    hasLeft: "Dieses Gateway gehört nicht mehr zur Gemeinschaft. Der Admin-Schlüssel funktioniert auf dem Gateway jedes Mitglieds.",
     standstill: "Dieses Gateway ist nicht auf dem neuesten Stand",
     standstillText: "Die folgenden Angaben können veraltet sein. Die Ursache steht in der Übersicht unter „Status“.",
     waiting: (count) => (count === 1 ? "1 Änderung wartet auf Bestätigung" : `${count} Änderungen warten auf Bestätigung`),

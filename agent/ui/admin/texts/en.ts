@@ -16,6 +16,7 @@ export const en = {
     accounts: "The street’s accounts",
     self: "this gateway",
     dso: "computes the trades (DSO)",
+    hasLeft: "This gateway is no longer part of the street. The admin key works on the gateway of any member.",
     standstill: "This gateway is not up to date",
     standstillText: "The states below may be out of date. Health on the dashboard names the cause.",
     waiting: (count: number): string => (count === 1 ? "1 change is waiting for confirmation" : `${count} changes are waiting for confirmation`),

@@ -10,19 +10,21 @@ import { right } from "../../frame/session.ts";
 import { ErrorCode } from "../../shared/errorCode.tsx";
 import { LinkButton } from "../../shared/form.tsx";
 import { number } from "../../shared/format.ts";
+import { routeParts } from "../../shared/route.ts";
 import { translated } from "../../shared/translated.ts";
 import { Head, Icon, settledText } from "../components.tsx";
 import { isLost, type LastEvent, liveOf } from "../live.ts";
 import { age, t } from "../messages.ts";
 import { NoticeBox } from "../notices.tsx";
 import { noPricesText } from "../screens/prices.tsx";
+import { hasLeft } from "../situation.ts";
 import type { HealthTexts } from "../texts/enHealth.ts";
 import { type Page, type Problem, problemsOf } from "./problems.ts";
 import { problemText } from "./problemText.ts";
 
 const GIGABYTE = 1e9;
 
-/** A home that is not a member yet cannot tell that these parts are well. */
+/** A home that is not a member cannot tell that these parts are well. */
 const OF_MEMBERS = ["neighbours", "books", "prices"];
 /** The summary for the installer is in English, like the commands. */
 const STATE_WORDS = { well: "ok", unusual: "warning", bad: "fault" } as const;
@@ -39,17 +41,17 @@ export async function loadHealth() {
     en: async () => (await import("../texts/enHealth.ts")).enHealth,
     de: async () => (await import("../texts/deHealth.ts")).deHealth,
   })();
-  return { Health, FaultNotice };
+  return { Health, FaultNotice, MovedOutNotice };
 }
 
 function Health({ status }: StatusProps): VNode {
-  const isJoining = status.home?.admission !== undefined;
+  const isOutside = status.home?.admission !== undefined || hasLeft(status);
   // The notice above this screen describes an admission, with its time or its reason.
   const problems = problemsOf(status.health).filter(
-    ({ kind }) => !(isJoining && (kind === "notAdmitted" || kind === "admission")),
+    ({ kind }) => !(isOutside && (kind === "notAdmitted" || kind === "admission")),
   );
   const well = status.health.filter(
-    (one) => isWell(one, status) && !(isJoining && OF_MEMBERS.includes(one.part)),
+    (one) => isWell(one, status) && !(isOutside && OF_MEMBERS.includes(one.part)),
   );
   const lines = status.health.map(({ part, state, causes, since }) =>
     [
@@ -101,6 +103,13 @@ function FaultNotice({ status }: StatusProps): ComponentChildren {
   if (worst === undefined) return null;
   const { title, means } = problemText(worst, status.home, texts);
   return <NoticeBox kind="bad" title={title} text={means} link={<a href="#/health">{texts.todo}</a>} />;
+}
+
+/** The Health screen lists the problem itself. */
+function MovedOutNotice(): VNode | null {
+  if (routeParts()[0] === "health") return null;
+  const { title, means } = texts.problems.movedOut;
+  return <NoticeBox title={title} text={means} link={<a href="#/health">{texts.todo}</a>} />;
 }
 
 function ProblemItem({ problem, status }: StatusProps & { readonly problem: Problem }): VNode {

@@ -16,6 +16,7 @@ import { laterTexts } from "../laterTexts.ts";
 import { homeName, type LiveProps } from "../live.ts";
 import { t } from "../messages.ts";
 import { useLedger, useTrades } from "../queries.ts";
+import { hasLeft } from "../situation.ts";
 import { total } from "../sums.ts";
 import { Settlement } from "./street.tsx";
 
@@ -28,6 +29,8 @@ const STREET_INFO = "/api/v1/charter";
 const WithVotes = onDemand(async () => (await import("./votes.tsx")).loadVotes());
 
 export function Neighbours({ live, route }: ScreenProps): VNode {
+  if (hasLeft(live)) return <Head screen="neighbours" />;
+
   // A guest may read neither the votes nor the list of homes with priority.
   const isOwner = right.value === "change";
   const hasVotes = live.home.ownVote !== undefined;

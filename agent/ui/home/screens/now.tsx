@@ -9,7 +9,7 @@ import { isLost, type LiveProps } from "../live.ts";
 import { t, unitWord } from "../messages.ts";
 import { originOf, roundedPower } from "../origin.ts";
 import { useBuckets, useLastInterval } from "../queries.ts";
-import { isPowerCurrent } from "../situation.ts";
+import { hasLeft, isPowerCurrent } from "../situation.ts";
 import {
   energyOf,
   isKnown,
@@ -30,6 +30,8 @@ import { Street } from "./street.tsx";
 export function Now({ live }: LiveProps): VNode {
   const today = useBuckets(live, "day");
   const isOld = isLost.value || !isPowerCurrent(live);
+  if (hasLeft(live)) return <Power live={live} isOld={isOld} />;
+
   return (
     <>
       <div class="hero">

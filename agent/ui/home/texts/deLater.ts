@@ -1,7 +1,6 @@
 /** The German texts of the screens that the dashboard loads on first use. */
 
 import { de as ownBills } from "../../ownBills/texts/de.ts";
-import { deAdmission } from "../../texts/deAdmission.ts";
 import { deAccess } from "./deAccess.ts";
 import { deApiKeys } from "./deApiKeys.ts";
 import { deMoney } from "./deMoney.ts";
@@ -11,7 +10,6 @@ import type { LaterTexts } from "./enLater.ts";
 // biome-ignore format: one text per line
 export const deLater: LaterTexts = {
   access: deAccess,
-  admission: deAdmission,
   ownBills,
   counters: { generation: "Erzeugung", consumption: "Verbrauch", grid: "Netzbezug", export: "Einspeisung" },
   historyGap: (first, last) => `Ihr Gateway hat keine Werte vom ${first} bis zum ${last}, daher fehlen sie hier. Ihr Kontostand enthält diese Zeit.`,

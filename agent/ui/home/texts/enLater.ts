@@ -1,7 +1,6 @@
 /** The English texts of the screens that the dashboard loads on first use. */
 
 import { en as ownBills } from "../../ownBills/texts/en.ts";
-import { enAdmission } from "../../texts/enAdmission.ts";
 import { enAccess } from "./enAccess.ts";
 import { enApiKeys } from "./enApiKeys.ts";
 import { enMoney } from "./enMoney.ts";
@@ -10,7 +9,6 @@ import { enRecords } from "./enRecords.ts";
 // biome-ignore format: one text per line
 export const enLater = {
   access: enAccess,
-  admission: enAdmission,
   ownBills,
   counters: { generation: "Generation", consumption: "Consumption", grid: "Grid import", export: "Grid export" } as Readonly<Record<string, string>>,
   historyGap: (first: string, last: string) => `Your gateway has no figures from ${first} to ${last}, so they are missing here. Your balance includes that time.`,

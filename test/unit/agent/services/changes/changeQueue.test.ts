@@ -35,6 +35,7 @@ async function started(ledger, stored = []) {
   const published = [];
   const queue = new ChangeQueue({
     ledger,
+    enrolled: ledger.next.roster.members[0],
     store: ledger,
     clock,
     logger,
