@@ -212,7 +212,7 @@ export const deMeters: typeof enMeters = {
   rating: "Hauptsicherung",
   chooseRating: "Auswählen …",
   ratingHint:
-    "Strom, den der Haushalt über dieser Anschlussleistung einspeist, wird nicht vergütet. Wählen Sie im Zweifel die größere Sicherung.",
+    "Strom, den der Haushalt über dieser Anschlussleistung einspeist, wird erst nach einer Entscheidung der Kasse vergütet. Wählen Sie im Zweifel die größere Sicherung.",
   done: "Speichern und weiter",
   shortName: "Kurzname",
   shortNameHint:

@@ -198,7 +198,7 @@ export const enMeters = {
   rating: "Main fuse rating",
   chooseRating: "Choose…",
   ratingHint:
-    "Energy that the home feeds in above this rating is not paid. If you are unsure, choose the larger fuse.",
+    "Energy that the home feeds in above this rating is paid only after the treasurer’s decision. If you are unsure, choose the larger fuse.",
   done: "Save and continue",
   shortName: "Short name",
   shortNameHint:

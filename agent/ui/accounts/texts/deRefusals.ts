@@ -86,7 +86,7 @@ export const deRefusals: typeof enRefusals = {
     BILL_FILE_LOST:
       "Die Datei einer ausgestellten Rechnung fehlt. Stellen Sie sie aus einer Sicherung wieder her, oder stellen Sie eine Korrektur aus.",
     BILL_LAST_UNKNOWN:
-      "Dieses Gateway wurde wiederhergestellt und kennt die Nummer Ihrer letzten Rechnung nicht. Stellen Sie diese Rechnungen mit dem Befehl „edso bill --last-bill NUMMER“ aus.",
+      "Dieses Gateway kennt nach der Wiederherstellung die Nummer Ihrer letzten Rechnung nicht. Stellen Sie diese Rechnungen mit dem Befehl „edso bill --last-bill NUMMER“ aus.",
     SEPA_NOT_SET_UP: "Die Rechnungsangaben reichen für eine SEPA-Datei nicht aus.",
     PAGE_CHANGE_UNDER_WAY: "Eine frühere Änderung wird noch übermittelt. Versuchen Sie es danach erneut.",
     PAGE_DOOR_CLOSED: "Es gab zu viele Fehlversuche. Versuchen Sie es in 15 Minuten erneut.",

@@ -86,7 +86,7 @@ export const enRefusals = {
     PAGE_NO_BILLS: "These bills are not issued yet, or are not final yet.",
     BILL_FILE_LOST: "The file of an issued bill is missing. Restore it from a backup, or issue a correction.",
     BILL_LAST_UNKNOWN:
-      "This gateway was restored, and does not know the number of your last bill. Issue these bills with the command “edso bill --last-bill NUMBER”.",
+      "This site was restored or recovered, and does not know the number of your last bill. Issue these bills with the command “edso bill --last-bill NUMBER”.",
     SEPA_NOT_SET_UP: "The billing details are not sufficient for a SEPA file.",
     PAGE_CHANGE_UNDER_WAY: "An earlier change is still being submitted. Try again when it has ended.",
     PAGE_DOOR_CLOSED: "There were too many failed attempts. Try again in 15 minutes.",

@@ -122,7 +122,7 @@ export const de: typeof en = {
     review: "Auszug prüfen",
     reviewTitle: "Mitgliedschaft beenden",
     stops: (home) => `${home} nimmt nach wenigen Intervallen nicht mehr am Handel und an Abstimmungen teil. Das lässt sich nicht rückgängig machen.`,
-    unsettled: "Es fehlen Messwerte dieses Haushalts, und dieser Strom würde nie abgerechnet. Gehen Sie zurück und geben Sie zuerst die Zählerstände ein.",
+    unsettled: "Es fehlen Messwerte dieses Haushalts, daher könnte seine letzte Rechnung diesen Strom nur schätzen. Gehen Sie zurück und geben Sie zuerst die Zählerstände ein.",
     leaveOn: "Lassen Sie das Gateway des Haushalts bis dahin eingeschaltet.",
     ended: (time) => (time ? `Sie ist beendet seit ${time}.` : "Sie ist beendet."),
     bill: "Sie gehört zu den Rechnungen des Monats. Ab dem Tag nach dem Auszug können Sie sie auch mit „Anderer Zeitraum“ ausstellen. Senden Sie sie per E-Mail oder Post, weil der Haushalt kein Gateway mehr hat.",

@@ -31,7 +31,7 @@ export const deRecovery: typeof enRecovery = {
   wasLost: (names) => `Für verloren erklärt: ${names}`,
   lostText: "Ein solcher Haushalt verlässt die Gemeinschaft, und sein Gateway wird nie wieder angenommen. Tritt der Haushalt unter demselben Namen wieder bei, enthält seine erste Rechnung die Energie seit der letzten Abrechnung. Andernfalls muss die Kasse seine Zähler ablesen und diese Energie gesondert berechnen.",
   nobodyLost: "Kein Haushalt wird für verloren erklärt",
-  keeps: "Alle bisherigen Abrechnungen und Kontostände bleiben erhalten. Die gespeicherten Messwerte werden danach abgerechnet. Am Handel für die Zeit des Stillstands nehmen aber nur Haushalte teil, die innerhalb von zehn Minuten nach der Wiederherstellung beitreten.",
+  keeps: "Alle bisherigen Abrechnungen und Kontostände bleiben erhalten. Die gespeicherten Messwerte werden danach samt ihrem Handel abgerechnet.",
   kept: (names) => `Vorerst weiter Mitglied: ${names}. Die Wiederherstellung erklärt so wenige Haushalte wie möglich für verloren. Sobald die Gemeinschaft wieder abrechnet, tragen Sie unter „Verwaltung“ die Zählerstände ein und erfassen den Auszug.`,
   choose: "Um zu wählen, welcher Haushalt für verloren erklärt wird, gehen Sie zurück und kreuzen Sie nur diesen an.",
   late: (names) => `Nicht bestätigt oder offline: ${names}`,

@@ -125,7 +125,7 @@ export const en = {
     review: "Review the move-out",
     reviewTitle: "End the membership",
     stops: (home: string) => `${home} stops trading and voting within a few intervals. You cannot undo this.`,
-    unsettled: "Readings of this home are missing, and their energy would never be billed. Go back and enter closing readings first.",
+    unsettled: "Readings of this home are missing, so its last bill could only estimate their energy. Go back and enter closing readings first.",
     leaveOn: "Leave the home’s gateway on until then.",
     ended: (time: Time): string => (time ? `It ended at ${time}.` : "It has ended."),
     bill: "The bills of the month include it. To issue it earlier, wait until the day after the move and choose “Another period”. Send it by e-mail or post, because the household no longer has a gateway.",

@@ -33,7 +33,7 @@ export const enRecovery = {
   wasLost: (names: string) => `Declared lost: ${names}`,
   lostText: "A home that is declared lost leaves the street, and its gateway is never accepted again. If the home joins again under the same name, its first bill includes its energy since the last settlement. Otherwise the treasurer has to read its meters and bill that energy separately.",
   nobodyLost: "No home is declared lost",
-  keeps: "All earlier settlements and balances are kept. The saved readings are settled afterwards, but only the homes that join within ten minutes of the recovery get their trades for the time of the standstill.",
+  keeps: "All earlier settlements and balances are kept. The saved readings are settled afterwards, with their trades.",
   kept: (names: string) => `Still a member for now: ${names}. The recovery declares as few homes lost as it can. When the street settles again, enter the closing readings under Administration, and move the home out.`,
   choose: "To choose which home is declared lost, go back and tick only that home.",
   late: (names: string) => `Not confirmed, or offline: ${names}`,
