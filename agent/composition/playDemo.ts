@@ -48,8 +48,9 @@ export async function playDemo(
     const settings = new AgentSettings(configFile, { ...dependencies, env: {} });
     return superviseAgent(settings, stopping, {
       clock: live.clock,
-      logger: live.narrator.listenTo(name, loggerOf(name)),
-      transportOf: (transport, gateway) => live.narrator.cheat.wrap(transport, gateway),
+      logger: live.listenTo(name, loggerOf(name)),
+      transportOf: (transport, gateway) =>
+        live.network.wrap(name, live.narrator.cheat.wrap(transport, gateway), gateway.context),
     });
   };
   const live: LiveStreet = new LiveStreet(street, startAgent, stopping);
@@ -61,7 +62,7 @@ export async function playDemo(
     await issueFirstBills(await accountsOf(street, live), calendar.billed);
     const token = randomBytes(TOKEN_BYTES).toString("base64url");
     const parts = { street, live, token, logger: loggerOf("web UI") };
-    const [page] = await Promise.all([startDemoPage(parts, dependencies), live.endInterval()]);
+    const [page] = await Promise.all([startDemoPage(parts, dependencies), live.endHistory()]);
     closers.push(page.stop);
     terminal.out("The street is running. Open this link, and press Ctrl-C here to stop.\n\n");
     terminal.out(`  http://${LOOPBACK}:${page.welcome?.port}/?demo=${token}\n\n`);

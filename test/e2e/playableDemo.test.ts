@@ -7,6 +7,7 @@ import { agentClient } from "../../agent/adapters/http/client.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { eventually } from "../support/base/until.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { DemoVisitor } from "../support/browser/demoVisitor.ts";
 import { DESK, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { withPlayableDemo } from "../support/processes/playableDemo.ts";
@@ -14,8 +15,10 @@ import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const WHAT = "the playable demo";
 const HOMES = ["solar-house", "hill-farm", "water-mill", "cottage"];
+const NEW_PASSWORD = "copper lantern meadow river";
 const test = suite(WHAT);
 let browser: Chromium;
+let visitor: DemoVisitor;
 test.before(async () => {
   await buildProgram();
   browser = await Chromium.start();
@@ -27,15 +30,19 @@ test("a visitor takes every action with nothing but the link, and the ledger sta
     const data = join(directory, "street");
     const exitCode = await withPlayableDemo(data, async (link, log) => {
       const tab = await browser.open(link, DESK, { reducedMotion: "reduce" });
+      visitor = new DemoVisitor(tab, { link, data, log });
       for (const step of [
         lookAround,
         advance,
+        cutInternet,
+        resume,
         cheat,
         changePrice,
         settleBills,
         unplugMeter,
         stopDso,
         backUp,
+        changePassword,
       ]) {
         await step(tab, directory, log);
         console.log(`done: ${step.name}`);
@@ -57,24 +64,38 @@ async function lookAround(tab: Tab): Promise<void> {
   }
   await tab.press("Money");
   await tab.sees("Open since");
+
+  // The German labels are the longer ones.
+  const german = await browser.open(tab.page.url(), DESK, { locale: "de-DE" });
+  await german.sees("Internet trennen");
+  for (const width of [900, 1_200, 1_280]) {
+    await german.look({ width, height: 800 });
+    const { rows, hiddenPx } = await german.evaluate(`(({ children, scrollWidth, clientWidth }) => ({
+      rows: new Set([...children].map(({ offsetTop }) => offsetTop)).size,
+      hiddenPx: scrollWidth - clientWidth,
+    }))(document.querySelector(".demo-buttons"))`);
+    assert.equal({ width, rows, hiddenPx }, { width, rows: 1, hiddenPx: 0 });
+  }
+  await german.close();
 }
 
 async function advance(tab: Tab): Promise<void> {
-  await tab.press("Next quarter hour");
-  await tab.sees("computed the trades from the signed meter readings");
+  await visitor.press("next-interval");
   await tab.sees("Your street, 11:45–12:00");
+}
+
+async function resume(tab: Tab): Promise<void> {
+  await tab.sees("Your street, 12:45–13:00");
 
   // The pause ends this step, so that no later one depends on how long it takes.
   await tab.press("Resume");
-  await tab.waitsFor("!document.body.innerText.includes('Your street, 11:45–12:00')");
+  await tab.waitsFor("!document.body.innerText.includes('Your street, 12:45–13:00')");
   await tab.press("Pause");
   await tab.sees("The demo is paused.");
 }
 
 async function cheat(tab: Tab, directory: string, log: () => string): Promise<void> {
-  await tab.press("Make the DSO cheat");
-  await tab.sees("tried to charge you €0.85 for 5.0\u00a0kWh that it never delivered.");
-  await tab.sees("Nobody paid for the invented sale.");
+  assert.match(await visitor.press("cheat"), "tried to charge you €0.85");
   await tab.sees("homes have just voted to replace the previous DSO");
   await tab.press("Technical log");
   await tab.sees("RECOMPUTED_OTHERWISE");
@@ -92,6 +113,16 @@ async function cheat(tab: Tab, directory: string, log: () => string): Promise<vo
 
   await tab.does("Verify a real amount", "Verify entry");
   await tab.sees("This entry was verified");
+}
+
+async function cutInternet(tab: Tab): Promise<void> {
+  await visitor.press("cut-internet");
+  await tab.sees("3 of 4 homes confirmed them");
+  await tab.waitsFor("document.querySelectorAll('.houses .offline').length === 1");
+  assert.is(await tab.page.getByRole("button", { name: "Stop the DSO" }).isDisabled(), true);
+
+  // At noon the home has traded for whole cents, so amounts without the final settlement would fail the visitor's check.
+  assert.match(await visitor.press("restore-internet"), /neighbours for €0\.(?!00)\d\d\..* your account by/);
 }
 
 async function changePrice(tab: Tab): Promise<void> {
@@ -119,11 +150,9 @@ async function settleBills(tab: Tab, directory: string): Promise<void> {
 }
 
 async function unplugMeter(tab: Tab): Promise<void> {
-  await tab.press("Unplug a meter");
+  await visitor.press("unplug-meter");
   await tab.sees("A meter is not providing readings");
-  await tab.sees("No meter reading came from solar-house (you)");
-  await tab.press("Plug the meter in");
-  await tab.sees("The meters of solar-house (you) kept counting");
+  await visitor.press("plug-meter");
 
   // The differences of the final settlement have their cause after a dot, and the ledger's own entry has none.
   await tab.press("Money");
@@ -137,8 +166,7 @@ async function unplugMeter(tab: Tab): Promise<void> {
 }
 
 async function stopDso(tab: Tab): Promise<void> {
-  await tab.press("Stop the DSO");
-  await tab.sees("which computed them instead");
+  await visitor.press("stop-dso");
   await tab.sees("3 of 4 homes confirmed them");
   assert.is(await tab.evaluate("document.querySelectorAll('.houses .offline').length"), 1);
 
@@ -146,8 +174,11 @@ async function stopDso(tab: Tab): Promise<void> {
   await tab.sees("One more offline home would stop your street");
   await tab.sees("Your street has replaced its previous DSO, and has elected");
   assert.not.match(await tab.evaluate("document.body.textContent"), "cable");
-  await tab.press("Start ");
-  await tab.sees("has now settled that energy late");
+
+  // The stopped home's gap stays open, and must not keep the clock skipping after another button.
+  await visitor.press("unplug-meter");
+  await visitor.press("plug-meter");
+  await visitor.press("start-gateway");
   await tab.evaluate("location.hash = '#/health'");
   await tab.sees("4 of 4 gateways online");
 }
@@ -162,4 +193,18 @@ async function backUp(tab: Tab, directory: string): Promise<void> {
   await tab.press("Make a backup", "button");
   await tab.press("Download the backup");
   await tab.saveDownload(directory);
+}
+
+async function changePassword(tab: Tab): Promise<void> {
+  await tab.evaluate("location.hash = '#/access'");
+  await tab.does(["New password", NEW_PASSWORD], ["Confirm password", NEW_PASSWORD], "Change password");
+  await tab.press("I have kept the code");
+
+  await tab.evaluate("location.hash = '#/backup'");
+  for (const open of [() => tab.sees("Make a backup"), () => tab.page.reload()]) {
+    await open();
+    await tab.press("Make a backup", "button");
+    await tab.sees("Download the backup");
+    assert.is(await tab.page.locator("[autocomplete=current-password]").first().inputValue(), "");
+  }
 }

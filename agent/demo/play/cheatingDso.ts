@@ -18,6 +18,7 @@ import { ignore } from "../../core/verdict.ts";
 import { encodeVoteMessage, readWire } from "../../core/wire/envelope.ts";
 import type { Signer } from "../../ports/signer.ts";
 import type { Transport } from "../../ports/transport.ts";
+import { withMethods } from "./withMethods.ts";
 
 /** This is more than the connection of a demo's home can carry in a quarter hour, so no honest trade has this size. */
 export const INVENTED_WH = wh(5_000n);
@@ -141,14 +142,4 @@ function entriesOf(trade: Trade, price: TradeEntry["price"] | null): readonly Tr
   return [
     { price, paid: amount, received: amount, fee: none, carbon: none, fuels: [[UNDECLARED, trade.wh]] },
   ];
-}
-
-/** The other methods stay bound to the transport, because they use its private fields. */
-function withMethods(transport: Transport, methods: Partial<Transport>): Transport {
-  return new Proxy(transport, {
-    get: (target, name) => {
-      const value = Reflect.get(name in methods ? methods : target, name);
-      return typeof value === "function" ? value.bind(target) : value;
-    },
-  });
 }

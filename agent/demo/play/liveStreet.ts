@@ -7,34 +7,43 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { agentClient } from "../../adapters/http/client.ts";
+import type { LocalApi } from "../../api/endpoints.ts";
 import { monotonicMs } from "../../base/timers.ts";
 import { Turns } from "../../base/turns.ts";
 import type { RunningAgent } from "../../cli/shared/dependencies.ts";
 import { pause } from "../../cli/shared/terminal/terminal.ts";
 import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import { renderConfig } from "../../config/settings/template.ts";
-import { graceMs } from "../../core/consensus/timing.ts";
 import { isAgentError } from "../../core/errors.ts";
-import { intervalAt, intervalEndMs } from "../../core/metering/interval.ts";
-import { unixMs } from "../../core/units.ts";
+import type { Logger } from "../../ports/logger.ts";
 import type { DemoAction, DemoView } from "../../web/demo/demoRoutes.ts";
-import { type GatewayPlace, gatewayConfig } from "../street/setup.ts";
+import type { GatewayPlace } from "../street/setup.ts";
 import { INTERVAL_MS } from "./calendar.ts";
 import type { PlayableStreet } from "./history.ts";
-import { startHomeLine } from "./homeMeters.ts";
+import { homeConfig, startHomeLine, unpluggedMeter } from "./homeMeters.ts";
+import { IntervalEnd } from "./intervalEnd.ts";
 import { Narrator } from "./narrator.ts";
+import { Network } from "./network.ts";
 import { Pace } from "./pace.ts";
-import { type SkippingClock, skippingClock } from "./skippingClock.ts";
+import { SkippingClock } from "./skippingClock.ts";
 
-const POLL_MS = 1_000;
-/** The real time in which the gateways read their meters and exchange their readings. Later ones are settled late. */
-const READING_MS = 2_500;
-/** The clock skips to new prices that start within this many intervals. */
-const PRICES_WITHIN = 4;
-/** A gateway needs two boundaries for its next reading, and one more block settles the gap before it. */
-const SKIPS_AFTER_GAP = 3;
-/** A busy computer may read a meter too late, which prolongs the gap. The clock then skips at most this much further. */
-const MAX_SKIPS_FOR_GAP = 12;
+const POLL_MS = { skipping: 250, otherwise: 1_000 } as const;
+/** The clock skips at most this many intervals for the same changes, and to new prices that start within them. */
+const SKIPS_FOR_CHANGES = 4;
+/**
+ * The intervals that each button ends. After a gap, a gateway needs two boundaries for its next reading, and one more
+ * block settles the gap. An outage of the internet lasts long enough for its trades to be worth some cents.
+ */
+const SKIPS: Readonly<Record<DemoAction, number>> = {
+  "next-interval": 1,
+  cheat: 1,
+  "unplug-meter": 1,
+  "plug-meter": 3,
+  "stop-dso": 1,
+  "start-gateway": 3,
+  "cut-internet": 3,
+  "restore-internet": 1,
+};
 
 type StartAgent = (configFile: string, name: string) => Promise<RunningAgent>;
 
@@ -42,7 +51,9 @@ type StartAgent = (configFile: string, name: string) => Promise<RunningAgent>;
 export class LiveStreet {
   readonly clock: SkippingClock;
   readonly narrator: Narrator;
+  readonly network = new Network();
   readonly #pace = new Pace();
+  readonly #intervalEnd: IntervalEnd;
   readonly #street: PlayableStreet;
   readonly #startAgent: StartAgent;
   readonly #failed = new AbortController();
@@ -55,52 +66,78 @@ export class LiveStreet {
   #isUnplugged = false;
   #isSkipping = false;
   #skipsLeft = 0;
-  #skipsForGap = 0;
+  /** The changes that waited at the last check, and the number of skips for them. */
+  #awaited = { changes: "", skips: 0 };
 
   constructor(street: PlayableStreet, startAgent: StartAgent, stopping: AbortSignal) {
     // The gateways start within the history's last interval, so that they measure all of the next one.
-    this.clock = skippingClock((street.calendar.live - 0.5) * INTERVAL_MS);
+    this.clock = new SkippingClock((street.calendar.live - 0.5) * INTERVAL_MS);
     this.narrator = new Narrator(street);
     this.#street = street;
     this.#startAgent = startAgent;
     this.#ending = AbortSignal.any([stopping, this.#failed.signal]);
+    this.#intervalEnd = new IntervalEnd({
+      clock: this.clock,
+      network: this.network,
+      running: () => new Map([...this.#agents.keys()].map((one) => [one.household.name, clientOf(one)])),
+      stopping: this.#ending,
+    });
+  }
+
+  /** Returns a logger for a gateway, from which the demo also learns what that gateway has done. */
+  listenTo(gateway: string, logger: Logger): Logger {
+    const noting =
+      (level: "info" | "warn"): Logger["info"] =>
+      (event, fields = {}) => {
+        this.#intervalEnd.note({ gateway, event, fields });
+        this.narrator.note({ gateway, event, fields });
+        logger[level](event, fields);
+      };
+    return { ...logger, info: noting("info"), warn: noting("warn") };
   }
 
   async start(): Promise<void> {
-    const { places, calendar } = this.#street;
+    const { places, own, calendar } = this.#street;
     for (const place of places) {
       const line = await startHomeLine(place.household, calendar, this.clock.nowMs);
       this.#lines.set(place, line);
-      // The default load profile keeps the dashboard's power current.
-      const { profile: _, ...config } = gatewayConfig(place, line.path);
+      const config = homeConfig(place, line.path, place === own);
       await writeFile(join(place.directory, CONFIG_FILE_NAME), renderConfig(config));
       await this.#startGateway(place);
     }
   }
 
+  /** Ends the history's last interval, at whose end the gateways begin to meter. */
+  async endHistory(): Promise<void> {
+    while (!this.#ending.aborted && !(await this.#intervalEnd.isReady().catch(unanswered)))
+      await pause(POLL_MS.skipping, this.#ending);
+    await this.#intervalEnd.end(null);
+  }
+
   /** Skips intervals whenever that is due, until the demo is stopped. Throws the failure of an agent. */
   async run(): Promise<void> {
     while (!this.#ending.aborted) {
-      // An agent does not answer while it restarts with new settings.
-      await this.#turns
-        .take(() => this.#skipIfDue())
-        .catch((error) => isAgentError(error) || Promise.reject(error));
-      await pause(POLL_MS, this.#ending);
+      await this.#turns.take(() => this.#skipIfDue()).catch(unanswered);
+      await pause(this.#isSkipping ? POLL_MS.skipping : POLL_MS.otherwise, this.#ending);
     }
     this.#failed.signal.throwIfAborted();
   }
 
   async stop(): Promise<void> {
     await this.#turns.ended();
+    // An agent may need its timers to stop.
+    this.clock.runUntil(Number.POSITIVE_INFINITY);
     await Promise.allSettled([...this.#agents.values()].map((agent) => agent.stop()));
     await Promise.all([...this.#lines.values()].map((line) => line.stop()));
   }
 
   view(): DemoView {
     const leftMs = this.#pace.leftMs(monotonicMs());
+    const stopped = this.#stopped()?.household.name ?? null;
     return {
       dso: this.#dso,
-      stopped: this.#stopped()?.household.name ?? null,
+      stopped,
+      withoutInternet: stopped === null ? this.network.offline : null,
       isUnplugged: this.#isUnplugged,
       isSkipping: this.#isSkipping,
       isPaused: this.#pace.isPaused,
@@ -119,47 +156,76 @@ export class LiveStreet {
     this.#pace.restart(monotonicMs());
   }
 
+  /** A button that the panel no longer offers, as from a second tab, has no effect. */
   act(action: DemoAction): Promise<void> {
     return this.#turns.take(async () => {
-      await this.narrator.begin(action, this.#client());
+      if (!this.#isOffered(action)) return;
 
-      const stopped = this.#stopped();
-      if (action === "unplug-meter" || action === "plug-meter") this.#setUnplugged(action === "unplug-meter");
-      // The street would lose its quorum with a second stopped gateway.
-      if (action === "stop-dso" && stopped === undefined) await this.#stopDso();
-      if (action === "start-gateway" && stopped !== undefined) await this.#startGateway(stopped);
-      if (action === "cheat") this.narrator.cheat.arm();
-
-      const endsGap = action === "plug-meter" || action === "start-gateway";
-      this.#skipsLeft = Math.max(this.#skipsLeft, endsGap ? SKIPS_AFTER_GAP : 1);
-      this.#skipsForGap = endsGap ? MAX_SKIPS_FOR_GAP : 0;
+      const { ledger, office } = await clientOf(this.#asked()).status();
+      this.narrator.begin(action, ledger.height);
+      await this.#cause(action, office?.dsoName);
+      this.#skipsLeft = Math.max(this.#skipsLeft, SKIPS[action]);
       this.#isSkipping = true;
 
       if (action === "stop-dso" || action === "cheat") await this.#castBallots();
     });
   }
 
+  #isOffered(action: DemoAction): boolean {
+    const { stopped, withoutInternet, isUnplugged } = this.view();
+    // A street of four would lose its quorum with a second gateway offline.
+    if (action === "stop-dso" || action === "cut-internet") return this.network.offline === null;
+    if (action === "start-gateway") return stopped !== null;
+    if (action === "restore-internet") return withoutInternet !== null;
+    return action !== (isUnplugged ? "unplug-meter" : "plug-meter");
+  }
+
+  async #cause(action: DemoAction, dso: string | undefined): Promise<void> {
+    const { places } = this.#street;
+    switch (action) {
+      case "next-interval":
+        return;
+      case "cheat":
+        return this.narrator.cheat.arm();
+      case "unplug-meter":
+      case "plug-meter":
+        return this.#setUnplugged(action === "unplug-meter");
+      case "stop-dso":
+        return this.#stopGateway(places.find(({ household }) => household.name === dso));
+      case "start-gateway":
+        await this.#startGateway(this.#stopped());
+        return this.network.setOffline(null);
+      case "cut-internet": {
+        // The visitor's home is the first, and "Stop the DSO" already shows a street without its DSO.
+        const neighbour = places.findLast(({ household }) => household.name !== dso);
+        return this.network.setOffline(neighbour?.household.name ?? null);
+      }
+      case "restore-internet":
+        return this.network.setOffline(null);
+      default:
+        return action satisfies never;
+    }
+  }
+
   #setUnplugged(isUnplugged: boolean): void {
     const { own } = this.#street;
-    for (const { role, unitId } of own.household.meters)
-      if (role === "consumption")
-        this.#lines.get(own)?.setFault(unitId, { kind: isUnplugged ? "silent" : "none" });
+    this.#lines.get(own)?.setFault(unpluggedMeter(own.household), { kind: isUnplugged ? "silent" : "none" });
     this.#isUnplugged = isUnplugged;
   }
 
-  async #startGateway(place: GatewayPlace): Promise<void> {
+  async #startGateway(place: GatewayPlace | undefined): Promise<void> {
+    if (place === undefined) return;
     const agent = await this.#startAgent(join(place.directory, CONFIG_FILE_NAME), place.household.name);
     agent.done.catch((error: unknown) => this.#failed.abort(error));
     this.#agents.set(place, agent);
   }
 
-  async #stopDso(): Promise<void> {
-    const dso = (await this.#client().status()).office?.dsoName;
-    for (const [place, agent] of this.#agents) {
-      if (place.household.name !== dso) continue;
-      this.#agents.delete(place);
-      await agent.stop();
-    }
+  async #stopGateway(place: GatewayPlace | undefined): Promise<void> {
+    if (place === undefined) return;
+    const agent = this.#agents.get(place);
+    this.#agents.delete(place);
+    this.network.setOffline(place.household.name);
+    await agent?.stop();
   }
 
   /**
@@ -167,66 +233,87 @@ export class LiveStreet {
    * would then stop the dashboard. The neighbours therefore vote for each other again, in the first block of each term.
    */
   async #castBallots(): Promise<void> {
-    const neighbours = [...this.#agents.keys()].filter((place) => place !== this.#street.own);
-    for (const [index, { socketPath }] of neighbours.entries()) {
+    const neighbours = this.#online().filter((place) => place !== this.#street.own);
+    for (const [index, place] of neighbours.entries()) {
       const candidate = neighbours.at(index - 1)?.household.name ?? null;
       // A gateway that has just started may refuse. The others' ballots are enough.
-      await agentClient(socketPath)
-        .castBallot({ candidate })
-        .catch((error) => isAgentError(error) || Promise.reject(error));
+      await clientOf(place).castBallot({ candidate }).catch(unanswered);
     }
   }
 
   async #skipIfDue(): Promise<void> {
-    const agent = this.#client();
-    const { settlement, voters, office } = await agent.status();
+    const agent = clientOf(this.#asked());
+    const { settlement, office } = await agent.status();
     this.#dso = office?.dsoName ?? "";
-    if (settlement.unsettledIntervals > 0 || voters.connected < this.#agents.size) return;
-
-    if (this.#skipsLeft === 0 && this.#skipsForGap > 0) {
-      const hasGap = (await agent.charter()).members.some(({ openGaps = [] }) => openGaps.length > 0);
-      this.#skipsForGap = hasGap ? this.#skipsForGap - 1 : 0;
-      this.#skipsLeft = hasGap ? 1 : 0;
-    }
 
     // The last skip is settled, so the visitor now gets time to look at its result.
-    if (this.#isSkipping && this.#skipsLeft === 0) {
-      this.#pace.restart(monotonicMs(), this.narrator.action !== null);
-      await this.narrator.finish(agent);
+    if (this.#isSkipping && this.#skipsLeft === 0 && settlement.unsettledIntervals === 0) {
+      const isAfterButton = this.narrator.action !== null;
+      await this.narrator.finish(this.#asked());
+      this.#pace.restart(monotonicMs(), isAfterButton);
+      this.#isSkipping = false;
     }
+
+    if (this.#skipsLeft === 0 && (await this.#isSkipDue(agent))) {
+      this.#skipsLeft = 1;
+      this.#isSkipping = true;
+    }
+
+    if (this.#skipsLeft > 0 && (await this.#intervalEnd.isReady())) await this.#skip(agent);
+  }
+
+  async #isSkipDue(agent: LocalApi): Promise<boolean> {
+    if (this.clock.isStanding) return true;
+    if (this.#isSkipping) return false;
+    if (this.#pace.leftMs(monotonicMs()) === 0) return true;
 
     const { changes } = await agent.changes();
     const { policies, nextInterval } = await agent.policies();
-    this.#isSkipping =
-      this.#skipsLeft > 0 ||
-      this.#pace.leftMs(monotonicMs()) === 0 ||
-      changes.some(({ state }) => state === "waiting") ||
-      policies.some(({ from }) => from > nextInterval && from <= nextInterval + PRICES_WITHIN);
-    this.#skipsLeft = Math.max(0, this.#skipsLeft - 1);
-    if (!this.#isSkipping) return;
+    const awaited = [
+      ...changes.filter(({ state }) => state === "waiting").map(({ id }) => id),
+      ...policies
+        .map(({ from }) => from)
+        .filter((at) => at > nextInterval && at <= nextInterval + SKIPS_FOR_CHANGES),
+    ].join();
 
-    // A term also ends by itself, after a simulated day.
-    if ((await agent.dso()).candidates.some(({ place }) => place === "term-over")) await this.#castBallots();
-    await this.endInterval();
+    // A change may wait for something that no skip brings, and the clock must then not run away.
+    const skips = awaited === this.#awaited.changes ? this.#awaited.skips + 1 : 1;
+    this.#awaited = { changes: awaited, skips };
+    return awaited !== "" && skips <= SKIPS_FOR_CHANGES;
   }
 
-  /** Skips to the next boundary, and then past the grace period for readings. */
-  async endInterval(): Promise<void> {
-    // If an interval has just ended by itself, it is not settled yet and no further one is needed.
-    const running = intervalAt(unixMs(this.clock.nowMs() - graceMs(INTERVAL_MS)), INTERVAL_MS);
-    const endMs = intervalEndMs(running, INTERVAL_MS);
-    this.clock.skipTo(endMs);
-    await pause(READING_MS, this.#ending);
-    this.clock.skipTo(endMs + graceMs(INTERVAL_MS));
+  async #skip(agent: LocalApi): Promise<void> {
+    const { ledger } = await agent.status();
+    const { candidates } = await agent.dso();
+    // A term also ends by itself, after a simulated day.
+    if (candidates.some(({ place }) => place === "term-over")) await this.#castBallots();
+
+    const due = { height: ledger.height + 1, candidates: candidates.map(({ name }) => name) };
+    this.narrator.expect(due);
+    await this.#intervalEnd.end(due);
+    this.#skipsLeft -= 1;
   }
 
   #stopped(): GatewayPlace | undefined {
     return this.#street.places.find((place) => !this.#agents.has(place));
   }
 
-  /** Returns a client of the visitor's gateway, or of a neighbour's while that one is stopped. */
-  #client() {
-    const { places, own } = this.#street;
-    return agentClient((places.find((place) => this.#agents.has(place)) ?? own).socketPath);
+  #online(): readonly GatewayPlace[] {
+    return this.#street.places.filter(({ household }) => household.name !== this.network.offline);
   }
+
+  /** Returns the gateway that the demo asks. It is the visitor's, or a neighbour's while that one is stopped. */
+  #asked(): GatewayPlace {
+    return this.#online()[0] ?? this.#street.own;
+  }
+}
+
+function clientOf({ socketPath }: GatewayPlace): LocalApi {
+  return agentClient(socketPath);
+}
+
+/** An agent does not answer while it restarts with new settings. */
+function unanswered(error: unknown): false {
+  if (!isAgentError(error)) throw error;
+  return false;
 }

@@ -15,6 +15,10 @@ import { de, en } from "./texts.ts";
 const POLL_MS = 1_000;
 /** The screens that show the street. The demo advances by itself only while one of them is open. */
 const WATCHING = /^(#\/(now|neighbours(\/(today|last))?)?)?$/;
+/** A button that ends a fault always works, in case the fault keeps the street from settling. */
+const REPAIRS: readonly DemoAction[] = ["plug-meter", "start-gateway", "restore-internet"];
+/** The street keeps its quorum only if a single gateway is offline. */
+const OUTAGES: readonly DemoAction[] = ["stop-dso", "cut-internet"];
 const t = translated({ en, de });
 const timeText = dateText({ day: "numeric", month: "short", hour: "numeric", minute: "2-digit" });
 
@@ -30,17 +34,22 @@ export function Panel({ pathOf }: { pathOf(route: string): string }): VNode {
 
   const running = sent ?? view?.action ?? null;
   const button = (action: DemoAction, text: string) => {
-    // A button that ends a fault always works, in case the fault keeps the street from settling.
-    const isBusy = running !== null && action !== "plug-meter" && action !== "start-gateway";
+    const offline = OUTAGES.includes(action) ? (view?.stopped ?? view?.withoutInternet) : null;
+    const isDisabled = Boolean(offline) || (running !== null && !REPAIRS.includes(action));
     const act = async () => {
-      if (isBusy) return;
+      if (isDisabled) return;
       location.assign("#/now");
       setSent(action);
       await ask(action);
       setSent(null);
     };
     return (
-      <button type="button" aria-disabled={isBusy || undefined} onClick={act}>
+      <button
+        type="button"
+        aria-disabled={isDisabled || undefined}
+        title={offline ? t.oneOffline(offline) : undefined}
+        onClick={act}
+      >
         {text}
       </button>
     );
@@ -61,6 +70,7 @@ export function Panel({ pathOf }: { pathOf(route: string): string }): VNode {
         {button("next-interval", t.next)}
         {button("cheat", t.cheat)}
         {view?.stopped ? button("start-gateway", t.start(view.stopped)) : button("stop-dso", t.stop)}
+        {view?.withoutInternet ? button("restore-internet", t.restore) : button("cut-internet", t.cut)}
         {view?.isUnplugged ? button("plug-meter", t.plug) : button("unplug-meter", t.unplug)}
         <a href="#/prices">{t.price}</a>
         <a href="#/accounts/bills">{t.bills}</a>

@@ -1,10 +1,10 @@
 /** Tells what has happened after a button, and links to the proof. */
 
 import type { VNode } from "preact";
-import type { DemoAction, DemoStory } from "../../web/demo/demoRoutes.ts";
+import type { DemoAction, DemoStory, LateTrades } from "../../web/demo/demoRoutes.ts";
 import { homeName, lastEvent } from "../home/live.ts";
 import { listText } from "../home/messages.ts";
-import { amount, clock, energy } from "../shared/format.ts";
+import { amount, clock, energy, minorUnit, signedAmount } from "../shared/format.ts";
 import { translated } from "../shared/translated.ts";
 import { de, en } from "./texts.ts";
 
@@ -39,7 +39,8 @@ export function Story(props: Readonly<{ running: DemoAction | null; story: DemoS
 }
 
 /** Each sentence is there only if its event has occurred, whichever button was pressed. */
-function sentencesOf({ endMs, dso, cheat, recall, missing, late }: DemoStory): readonly string[] {
+function sentencesOf(story: DemoStory): readonly string[] {
+  const { endMs, dso, checkedBy, cheat, recall, missing, late, lateTrades } = story;
   const time = clock(endMs);
   const sentences: string[] = [];
 
@@ -53,9 +54,25 @@ function sentencesOf({ endMs, dso, cheat, recall, missing, late }: DemoStory): r
     sentences.push(t.silent(time, homeLabel(recall.former)), t.elected(namesOf(recall.by), homeLabel(dso)));
   }
 
+  if (lateTrades !== null) sentences.push(...lateTradeSentences(lateTrades));
   if (late.length > 0) sentences.push(t.late(namesOf(late)));
   if (missing.length > 0) sentences.push(t.missing(namesOf(missing)));
-  if (recall === null && late.length === 0) sentences.push(t.settled(time, homeLabel(dso)));
+  if (recall === null && late.length === 0 && lateTrades === null)
+    sentences.push(t.settled(time, homeLabel(dso), checkedBy));
+  return sentences;
+}
+
+function lateTradeSentences({ homes, ownChange }: LateTrades): readonly string[] {
+  const sentences: string[] = [];
+  for (const { name, fromMs, toMs, bought, sold } of homes) {
+    const home = homeLabel(name);
+    sentences.push(t.tradedAgain(home, clock(fromMs), clock(toMs)));
+    if (bought.wh > 0) sentences.push(t.bought(home, energy(bought.wh), amount(bought.amount)));
+    if (sold.wh > 0) sentences.push(t.sold(home, energy(sold.wh), amount(sold.amount)));
+    if (bought.wh === 0 && sold.wh === 0) sentences.push(t.noTrades(home));
+  }
+
+  if (Math.abs(Number(ownChange)) >= minorUnit() / 2) sentences.push(t.ownChange(signedAmount(ownChange)));
   return sentences;
 }
 

@@ -17,15 +17,35 @@ const ACTIONS = [
   "plug-meter",
   "stop-dso",
   "start-gateway",
+  "cut-internet",
+  "restore-internet",
 ] as const;
 
 export type DemoAction = (typeof ACTIONS)[number];
+
+/** The energy that a home has bought from its neighbours or sold to them, and its price in micro-coins. */
+export type LateTrade = { readonly wh: number; readonly amount: string };
+
+/** The trades that the final settlement has made with readings that were delivered late. */
+export type LateTrades = {
+  readonly homes: readonly Readonly<{
+    name: string;
+    fromMs: number;
+    toMs: number;
+    bought: LateTrade;
+    sold: LateTrade;
+  }>[];
+  /** What the neighbours' late energy has added to the visitor's account, in micro-coins. */
+  readonly ownChange: string;
+};
 
 /** What has happened after a button. Homes are given by name. */
 export type DemoStory = {
   /** The end of the quarter hour that the story is about, and the DSO that has settled it. */
   readonly endMs: number;
   readonly dso: string;
+  /** The number of other gateways that have recomputed and stored that block. */
+  readonly checkedBy: number;
   /** The sale that a DSO has invented. `amount` is in micro-coins. */
   readonly cheat: Readonly<{
     by: string;
@@ -35,9 +55,10 @@ export type DemoStory = {
     refusedBy: readonly string[];
   }> | null;
   readonly recall: { readonly former: string; readonly by: readonly string[] } | null;
-  /** The homes that have sent no reading, and those whose energy was settled late. */
+  /** The homes that have sent no reading, and those whose unread energy was settled late. */
   readonly missing: readonly string[];
   readonly late: readonly string[];
+  readonly lateTrades: LateTrades | null;
   /** The visitor's first statement line in that block. */
   readonly reference: string | null;
   /** What the gateways have logged about that block. */
@@ -48,6 +69,8 @@ export type DemoView = {
   readonly dso: string;
   /** The name of the gateway that the visitor has stopped. */
   readonly stopped: string | null;
+  /** The name of the neighbour whose internet the visitor has cut. */
+  readonly withoutInternet: string | null;
   readonly isUnplugged: boolean;
   readonly isSkipping: boolean;
   readonly isPaused: boolean;
@@ -77,7 +100,7 @@ export function demoRoutes(demo: DemoModules): NonNullable<PageModules["demoRout
   const { token, street } = demo;
   // Comparing hashes reveals nothing about the token through its timing.
   const hasToken = (context: Context) => keyHash(context.req.query("demo") ?? "") === keyHash(token);
-  const signIns = new Turns();
+  const password = new DemoPassword(demo);
   return ({ owner, sessions }) => {
     const app = new Hono();
     app.get("/", async (context, next) => {
@@ -92,10 +115,11 @@ export function demoRoutes(demo: DemoModules): NonNullable<PageModules["demoRout
       hasToken(context) ? next() : refuse(context, 401, "PAGE_NO_SESSION"),
     );
     app.post("/demo/sign-in", async (context) => {
-      const credential = await signIns.take(() => credentialOf(context, owner, demo));
+      const credential = await password.credential(context, owner);
       await startSession(context, sessions, { role: "owner" }, credential);
       return context.json({ sealedKey: Buffer.from(demo.sealedKey).toString("base64") });
     });
+    app.post("/demo/password", async (context) => context.json({ isToken: await password.isToken() }));
     for (const [route, command] of Object.entries(commandsOf(street)))
       app.post(`/demo/${route}`, async (context) => {
         await command();
@@ -125,11 +149,35 @@ function demoDocument(): string {
     .replace("</head>", '<link rel="stylesheet" href="/demo.style.css"></head>');
 }
 
-/** Sets the password at the first visit. The link still signs in after the visitor has changed it. */
-async function credentialOf(context: Context, owner: Owner, { files, token }: DemoModules) {
-  if ((await files.choices()).password === null) {
-    const claim = { code: await files.newCode(), password: token, isOpen: true, recoveryCode: null };
-    await owner.claim(claim, clientOf(context));
+/** The owner's password, which is the link's token until the visitor changes it. */
+class DemoPassword {
+  readonly #demo: DemoModules;
+  readonly #signIns = new Turns();
+  /** Each password gets a salt of its own, so the salt shows a change. */
+  #tokenSalt: string | undefined;
+
+  constructor(demo: DemoModules) {
+    this.#demo = demo;
   }
-  return (await files.choices()).password?.salt;
+
+  /** Sets the password at the first visit. The link still signs in after the visitor has changed it. */
+  credential(context: Context, owner: Owner): Promise<string | undefined> {
+    const { files, token } = this.#demo;
+    return this.#signIns.take(async () => {
+      if ((await this.#salt()) === undefined) {
+        const claim = { code: await files.newCode(), password: token, isOpen: true, recoveryCode: null };
+        await owner.claim(claim, clientOf(context));
+        this.#tokenSalt = await this.#salt();
+      }
+      return this.#salt();
+    });
+  }
+
+  async isToken(): Promise<boolean> {
+    return this.#tokenSalt !== undefined && this.#tokenSalt === (await this.#salt());
+  }
+
+  async #salt(): Promise<string | undefined> {
+    return (await this.#demo.files.choices()).password?.salt;
+  }
 }

@@ -12,6 +12,7 @@ const TOKEN = "copper-lantern-meadow-river";
 const QUERY = `?demo=${TOKEN}`;
 const POSTED = [
   "sign-in",
+  "password",
   "view",
   "watch",
   "pause",
@@ -22,6 +23,8 @@ const POSTED = [
   "plug-meter",
   "stop-dso",
   "start-gateway",
+  "cut-internet",
+  "restore-internet",
 ];
 const test = suite("the demo's shortcuts");
 
