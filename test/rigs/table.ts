@@ -91,6 +91,13 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "load" },
   },
   {
+    name: "busy-demo",
+    description: "presses every button of the demo on a busy computer, and checks each sentence",
+    module: "rigs/busyDemo/run.ts",
+    needs: ["chromium"],
+    short: { kind: "load" },
+  },
+  {
     name: "releases",
     description: "runs this build and the previous release in one street",
     module: "rigs/releases/run.ts",

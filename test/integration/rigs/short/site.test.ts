@@ -8,6 +8,7 @@ testShortRuns([
     prints: [/^[1-9]\d* bills: /m, /^[1-9]\d* checks passed, 0 failed$/m],
   },
   { rig: "health", does: "loads and prints its usage", prints: [/^npm run rig -- health/m] },
+  { rig: "busy-demo", does: "loads and prints its usage", prints: [/^npm run rig -- busy-demo/m] },
   { rig: "page-proxy", does: "loads and prints its usage", prints: [/^npm run rig -- page-proxy$/m] },
   { rig: "sepa", does: "loads and prints its usage", prints: [/^npm run rig -- sepa --schemas DIR/] },
   {
