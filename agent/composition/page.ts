@@ -9,7 +9,7 @@ import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { lanAddresses } from "../adapters/mdns/mdnsSocket.ts";
 import { passedDescriptor } from "../adapters/systemd/notifyProtocol.ts";
 import { hasRefusedChange } from "../api/changes.ts";
-import { hasLeft } from "../api/hasLeft.ts";
+import { hasLeft } from "../app/doctor/hasLeft.ts";
 import { isOnLoopback } from "../app/meters/networkDevices.ts";
 import type { MeterDependencies, PageRun, RunningPage } from "../cli/shared/dependencies.ts";
 import { hasWatchedParent } from "../cli/shared/terminal/parentWatch.ts";

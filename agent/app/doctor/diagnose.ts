@@ -4,7 +4,6 @@
  */
 
 import type { Finding } from "../../api/diagnostics.ts";
-import { hasLeft } from "../../api/hasLeft.ts";
 import type { StatusView } from "../../api/status.ts";
 import {
   configHiddenBy,
@@ -28,6 +27,7 @@ import {
   checkRegion,
   checkReleases,
 } from "./checks/street.ts";
+import { hasLeft } from "./hasLeft.ts";
 
 /**
  * Timeout for the agent's response. A board that is under-powered or catching up responds slowly, but is

@@ -2,9 +2,9 @@
  * The screen of `edso top`. The most urgent lines come first, so that they stay visible in a small terminal.
  */
 
-import { hasLeft } from "../../api/hasLeft.ts";
 import type { IntervalView } from "../../api/interval.ts";
 import type { StatusView } from "../../api/status.ts";
+import { hasLeft } from "../../app/doctor/hasLeft.ts";
 import { clockText, faultText, localTime } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { verdictLine } from "../gateway/healthText.ts";

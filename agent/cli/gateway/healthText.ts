@@ -1,8 +1,8 @@
 /** Formats the agent's verdict and its faults. `edso status`, `edso doctor` and `edso top` share these texts. */
 
-import { hasLeft } from "../../api/hasLeft.ts";
 import type { FaultView } from "../../api/health.ts";
 import type { StatusView } from "../../api/status.ts";
+import { hasLeft } from "../../app/doctor/hasLeft.ts";
 import { faultText, needsNoAction } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { shownName } from "../../core/membership/displayName.ts";

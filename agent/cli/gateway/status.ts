@@ -2,8 +2,8 @@
 
 import { Command } from "commander";
 import type { MandateView } from "../../api/governance.ts";
-import { hasLeft } from "../../api/hasLeft.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
+import { hasLeft } from "../../app/doctor/hasLeft.ts";
 import { clockText, localTime, releasesText, TRIAL_ADVICE, trialText } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { shownName } from "../../core/membership/displayName.ts";

@@ -1,6 +1,5 @@
 /** Reads the street for the administration area, and reviews and signs changes of its homes and its upgrade. Loaded on demand. */
 
-import { hasLeft } from "../../api/hasLeft.ts";
 import { moveProgress } from "../../app/accounts/moves/moveProgress.ts";
 import { planMoveOut } from "../../app/accounts/moves/planMoveOut.ts";
 import { readHouseholds } from "../../app/accounts/street/households.ts";
@@ -12,6 +11,7 @@ import { type HomeFacts, listHomes } from "../../app/admin/homes.ts";
 import { queueAfter, readQueue } from "../../app/admin/readQueue.ts";
 import { freeSequenceOf, submitChanges } from "../../app/admin/submitChanges.ts";
 import { upgradeContent, upgradeState } from "../../app/admin/upgrade.ts";
+import { hasLeft } from "../../app/doctor/hasLeft.ts";
 import { readInvitedNames } from "../../app/founding/invitations/invitedNames.ts";
 import { headState } from "../../app/ledger/reader/states.ts";
 import { encode } from "../../core/codec.ts";

@@ -4,10 +4,10 @@
 import { lstat, readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Finding } from "../../../api/diagnostics.ts";
-import { hasLeft } from "../../../api/hasLeft.ts";
 import type { StatusView } from "../../../api/status.ts";
 import type { Config } from "../../../config/settings/schema.ts";
 import type { Machine } from "../../../ports/machine.ts";
+import { hasLeft } from "../hasLeft.ts";
 import { findingsOf } from "./finding.ts";
 
 const MIB = 1_048_576;
