@@ -8,18 +8,18 @@ import { type Context, Hono } from "hono";
 import * as z from "zod";
 import { passphraseFor } from "../../api/boundPassphrase.ts";
 import { type ChangeView, changeIds } from "../../api/changes.ts";
-import { readHouseholds } from "../../app/accounts/street/households.ts";
-import { isStreet } from "../../app/accounts/street/streetAccounts.ts";
 import { ChangeError } from "../../app/admin/changeError.ts";
 import { planSigningAgain } from "../../app/admin/signAgain.ts";
-import { headState } from "../../app/ledger/reader/states.ts";
+import { rosterHistoryOf } from "../../app/ledger/reader/history.ts";
 import { waitingTransactions } from "../../app/prices/tariffStreet.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
+import { openStreetHistory, withRosterHistoryEntry } from "../../core/ledger/reports/streetHistory.ts";
+import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { GRID_ADMIN, transactionId } from "../../core/ledger/state/transaction.ts";
-import { isMemberId } from "../../core/membership/address.ts";
 import { knownPlainName } from "../../core/membership/aliases.ts";
 import { shownName } from "../../core/membership/displayName.ts";
+import { height } from "../../core/units.ts";
 import { isOwner, ownerOrInstaller } from "../access/visitors.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
 import { withValidBody } from "../guards.ts";
@@ -92,20 +92,21 @@ async function listOf(modules: PageModules, views: readonly ChangeView[]): Promi
   };
 }
 
-/** Returns the name of the home for each key that a member has ever had. */
-async function namesOfAllKeys({ site }: PageModules, { names, displayNames }: NamedStreet) {
-  const context = await site.street();
-  if (!(await isStreet(site.ledger, context))) return names;
+/** Returns the name of the home for each key that a member has ever had, as far as this gateway knows that name. */
+async function namesOfAllKeys(
+  { site }: PageModules,
+  street: NamedStreet & { readonly context: LedgerContext },
+) {
+  const { context, genesis, names, displayNames } = street;
+  let history = openStreetHistory(genesis, genesisState(context), context.epochs);
+  for await (const { entry } of rosterHistoryOf(site.ledger, height(0), Infinity))
+    history = withRosterHistoryEntry(history, entry);
 
-  const households = await readHouseholds(
-    site.ledger,
-    context,
-    await headState({ source: site.ledger, context }),
-  );
-  const named = households
-    .filter(({ name }) => !isMemberId(name))
-    .flatMap(({ name, keys }) => [...keys].map((key) => [key, shownName(name, displayNames)] as const));
-  return new Map<string, string>([...named, ...names]);
+  const former = [...history.households].flatMap(([key, { name: stored }]) => {
+    const name = knownPlainName(genesis, stored);
+    return name ? [[key, shownName(name, displayNames)] as const] : [];
+  });
+  return new Map<string, string>([...former, ...names]);
 }
 
 async function planOf(modules: PriceModules, ids: readonly string[]) {
