@@ -12,6 +12,7 @@ import {
 import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
 import type { OfficeRecord } from "../../core/ledger/state/officeRecord.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import type { MemberId } from "../../core/membership/address.ts";
 import { baseHeight } from "../../core/membership/epoch.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { memberNames } from "../../core/membership/memberNames.ts";
@@ -131,8 +132,8 @@ function participationView(
 
 function officeView(context: LedgerContext, state: LedgerState, office: OfficeRecord): OfficeView {
   // The DSO of the newest block may have left the street with that block.
-  const enrolledName = memberNames(context.genesis, state.roster);
-  const nameOf: typeof enrolledName = (id) => context.roster.byId.get(id)?.name ?? enrolledName(id);
+  const nameOf = (id: MemberId) =>
+    context.roster.byId.get(id)?.name ?? memberNames(context.genesis, state.roster)(id);
   const { dso, term, mandate } = office;
   return {
     dso,
