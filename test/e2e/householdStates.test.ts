@@ -304,22 +304,24 @@ for (const [language, title] of [
       const screens = {
         now: ".figure",
         history: ".bars",
-        neighbours: "h1",
+        neighbours: ".head:last-child",
         money: "section",
         data: "section",
-        health: ".parts",
+        health: ".parts li",
         admin: ".lead",
         "admin/invite": ".lead",
       };
       for (const [screen, part] of Object.entries(screens)) {
+        // Without the reload, the previous screen could satisfy the waits.
         await tab.evaluate(`location.hash = "#/${screen}"`);
+        await tab.page.reload();
         await tab.waitsFor(`document.querySelector("main ${part}") !== null`);
         await shows(tab, title);
         const text = await tab.evaluate("document.querySelector('main').innerText");
         assert.is(text.split(title).length, 2, screen);
         assert.not.match(
           text,
-          /online|offline|DSO|catches up|of \d+ gateways|von \d+ Gateways|Invite|einladen/i,
+          /online|offline|\bDSO\b|catches up|of \d+ gateways|von \d+ Gateways|Invite|einladen/i,
           screen,
         );
       }

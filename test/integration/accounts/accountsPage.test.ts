@@ -192,6 +192,7 @@ test("a changed IBAN is in the audit log, and a SEPA review marks it until a fil
       entries.map(({ action, subject }: Record<string, string>) => [action, subject]),
       [
         ["bank-details-changed", "0001"],
+        ["viewing-allowed", undefined],
         ["password-set", undefined],
       ],
     );
