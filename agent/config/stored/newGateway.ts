@@ -35,7 +35,7 @@ import { ENROLMENT_FILE_NAME } from "./ownEnrolment.ts";
 
 /** Default rating of a household's grid connection in W: three phases of 25 A at 230 V. */
 export const DEFAULT_RATING_W = 17_250;
-/** Feed-in above the rating is not paid, so a home that can feed in gets three phases of 100 A by default. */
+/** The ledger pays no feed-in above the rating, so a home that can feed in gets three phases of 100 A by default. */
 export const FEED_IN_RATING_W = 69_000;
 export const MAX_RATING_W = 1_000_000_000;
 /** The area name for a street that is not divided into areas. */

@@ -23,7 +23,7 @@ export type Draft = {
   readonly shortName: string | null;
   /** True once the installer has chosen to continue although the clock is not set. */
   readonly isClockPutOff: boolean;
-  /** Null until it is chosen. Export above the rating is not paid, so no value is preset. */
+  /** Null until it is chosen. The ledger pays no export above the rating, so no value is preset. */
   readonly connectionW: number | null;
   readonly openPort: boolean;
   readonly meters: Readonly<Record<string, MeterDraft>>;

@@ -112,7 +112,7 @@ export const de: typeof en = {
     takeOver: "Zur Übergabe",
     gaps: {
       none: "Es fehlt kein Messwert.",
-      open: "Es fehlen Messwerte. Nach dem Ende der Mitgliedschaft lässt sich dieser Strom nicht mehr abrechnen.",
+      open: "Es fehlen Messwerte. Nach dem Ende der Mitgliedschaft lässt sich dieser Strom nur noch schätzen.",
       waiting: "Die Zählerstände sind signiert und warten auf Bestätigung.",
       closed: "Der Strom ist bis zu Ihrer Ablesung abgerechnet.",
     },

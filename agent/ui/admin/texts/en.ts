@@ -115,7 +115,7 @@ export const en = {
     takeOver: "How to take them over",
     gaps: {
       none: "No reading is missing.",
-      open: "Readings are missing. Their energy cannot be billed once the membership has ended.",
+      open: "Readings are missing. Once the membership has ended, their energy can only be estimated.",
       waiting: "The closing readings are signed, and are waiting for confirmation.",
       closed: "The energy is settled up to your closing readings.",
     },
