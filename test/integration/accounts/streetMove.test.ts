@@ -126,6 +126,22 @@ test("a first bill after the move opens with the moved amount, and impossible mo
     assert.match(await refusal("dep6 --on 2026-01-22"), "cannot be computed on this gateway");
   }, PLAN));
 
+test("the counters give the energy of the hours without a member, and the day of the move says who pays", () =>
+  withTreasurer(
+    async ({ ok }) => {
+      const doubted = async () =>
+        JSON.parse(await ok(`bill --all ${days(19, 28)} --draft --json`)).doubts.map(
+          ({ account, cause, wh, fromMs, toMs }) => [account, cause, wh, fromMs, toMs],
+        );
+      const hours = ["12:00", "14:00"].map((time) => VIENNA.instantOf(`2026-01-23 ${time}`));
+      assert.equal(await doubted(), [["0007", "between-households", 6_000, ...hours]]);
+
+      await ok("street move dep6 --on 2026-01-25 --yes");
+      assert.equal(await doubted(), [["0006", "between-households", 6_000, ...hours]]);
+    },
+    { ...PLAN, vacantWh: 6_000 },
+  ));
+
 test("with outages and a period that is left out, bills, balances and dues are those of a punctual street", async () => {
   const asleep = { name: "dep4", from: "2026-01-24 20:00", to: "2026-01-25 02:00", isOff: true };
   const late = [

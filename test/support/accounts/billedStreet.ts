@@ -47,6 +47,8 @@ export type BilledPlan = {
   readonly until: string;
   /** The local time at which the household of dep6 moves out. Its successor keeps the name and the meters. */
   readonly move?: string;
+  /** What the home of dep6 consumes in the two hours in which it has no member. */
+  readonly vacantWh?: number;
   /** The local time at which dep4 gets the key and the name of dep8. */
   readonly rekey?: string;
   /** The local time of a reading of dep2 that arrives one block late. */
@@ -209,7 +211,7 @@ export class BilledStreet {
 
   /** A block ends at each planned event. After a change of the roster, blocks settle one hour until it is active. */
   async #settleHistory(ledger: LedgerService): Promise<void> {
-    const { until, hoursPerBlock = 24 } = this.#plan;
+    const { until, hoursPerBlock = 24, move, vacantWh = 0 } = this.#plan;
     const events = eventsOf(this.#plan);
     const outages = outagesOf(this.#plan);
     const outageOf = ({ reading: { member, interval } }: SignedReading) =>
@@ -236,6 +238,11 @@ export class BilledStreet {
         wish: content && { content },
       });
       held.push(...readings.flat().filter(outageOf));
+
+      if (move !== undefined && last === hourAt(move)) {
+        this.#households.planted.set(`dep6 ${last}`, [0, vacantWh]);
+        this.#households.live("dep6", last);
+      }
     }
   }
 

@@ -6,26 +6,33 @@
  */
 
 import { baseHeight } from "../../../core/membership/epoch.ts";
-import { readBlocks } from "../../ledger/reader/blocks.ts";
+import { headerAt, readBlocks } from "../../ledger/reader/blocks.ts";
+import { RECENT_MS } from "../bills/issuedSeries.ts";
+import type { Part } from "../bills/runParts.ts";
+import type { Run } from "../site/tally.ts";
 import type { Household } from "../street/households.ts";
-import type { BlockScan } from "./blockScan.ts";
+import type { StreetAccounts } from "../street/streetAccounts.ts";
+import { addToScan, type BlockScan, openScan } from "./blockScan.ts";
 import { addFinding, overlapsOf } from "./findings.ts";
-import { type LedgerSearch, partOf, statedIn } from "./ledgerSearch.ts";
+import { type LedgerSearch, statedIn } from "./ledgerSearch.ts";
 import { type Gap, gapFigures, isPaidToOwnSupplier, type SettledRuns } from "./unsettledGaps.ts";
 
 const CAUSE = "between-households";
 
+/** `left` is the interval after the membership. `last` is missing if this gateway knows no settled reading. */
+type Departure = { readonly left: number; readonly last: Run | undefined };
+
 export async function findEnergyBetweenHouseholds(
+  street: StreetAccounts,
   search: LedgerSearch,
-  households: readonly Household[],
   scan: BlockScan,
 ): Promise<void> {
-  for (const [at, next] of households.entries()) {
+  for (const [at, next] of street.households.entries()) {
     const hasEarlierReading = [...next.keys].some((key) => (scan.opening.get(key)?.sequence ?? 0) > 0);
     const settled = scan.byKey.get(next.member);
-    const former = formerOf(next, households.slice(0, at));
+    const former = formerOf(next, street.households.slice(0, at));
 
-    if (former && settled && !hasEarlierReading) await findBetween(search, former, next, settled, scan.from);
+    if (former && settled && !hasEarlierReading) await findBetween(street, search, former, next, settled);
   }
 }
 
@@ -38,21 +45,19 @@ function formerOf(next: Household, earlier: readonly Household[]): Household | u
 }
 
 async function findBetween(
+  street: StreetAccounts,
   search: LedgerSearch,
   former: Household,
   next: Household,
   settled: SettledRuns,
-  scanFrom: number,
 ): Promise<void> {
   const [first] = settled.runs.toSorted((one, other) => one.from - other.from);
   if (first === undefined) return;
 
-  // The state keeps a former member's last registers. A gap before its removal is a doubt of its own.
-  const { edge = null, gaps = [] } = search.ledger.head.members.get(former.member)?.coverage ?? {};
-  const open = edge === null ? gaps.at(-1) : undefined;
-  const between = { from: open ? open.to + 1 : await endOfMembership(search, former), to: first.from };
-  const start = (open ? open.before : edge)?.registers.flat() ?? [];
-  const gap: Gap = { from: open?.from ?? between.from, to: between.to, start, end: first.start };
+  // The counters also include a gap before the removal, which is a doubt of its own.
+  const { left, last } = await departureOf(street, former);
+  const between = { from: left, to: first.from };
+  const gap: Gap = { from: last?.to ?? left, to: first.from, start: last?.end ?? [], end: first.start };
   if (isPaidToOwnSupplier(search, between)) return;
 
   // Until a dated move says otherwise, the next household pays, because a move-out is signed on the day of the move.
@@ -64,23 +69,51 @@ async function findBetween(
 
   for (const { account, ...stay } of stays) {
     const [time] = overlapsOf([between], [stay]);
-    const part = partOf(search, account, Math.max(first.from, scanFrom));
+    const part = answeringPart(search, account, first.from);
     const stated = (await statedIn(search, account, CAUSE, between.from)).flatMap(({ times }) => times);
     if (!time || !part || stated.some(({ meter }) => meter === former.member)) continue;
 
     const times = [{ ...time, meter: former.member }];
     const figures = gapFigures(search, settled, gap, time, part);
-    addFinding(search.findings, part, { ...time, ...figures, cause: CAUSE, times });
+    if (figures.wh !== 0n) addFinding(search.findings, part, { ...time, ...figures, cause: CAUSE, times });
   }
 }
 
-/** Returns the interval after a former household's last one. A recovery removes it from the start of its epoch. */
-async function endOfMembership({ ledger }: LedgerSearch, former: Household): Promise<number> {
-  const { to, keys } = former.tenancy?.undated ?? former;
+/** The first reading, or the day of the move, can become known after its time was billed. The next bill then answers. */
+function answeringPart({ scopes, source }: LedgerSearch, account: string, at: number): Part | undefined {
+  const scope = scopes.find(({ part, to }) => part.account === account && to > at);
+  if (scope === undefined) return undefined;
+
+  // Only the recent bills are searched for an earlier decision.
+  const isRecent = (scope.to - at) * source.genesis.intervalMs < RECENT_MS;
+  return scope.from <= at || isRecent ? scope.part : undefined;
+}
+
+/** The ledger's state forgets a member's registers when it leaves, so they come from the blocks of its last days. */
+async function departureOf(street: StreetAccounts, former: Household): Promise<Departure> {
+  const { ledger, genesis } = street;
+  let left = await earliestEnd(street, former);
+  let last: Run | undefined;
+
+  const scan = await openScan(street, left - 1);
+  const settled = scan.byKey.get(former.member);
+  for await (const { block } of readBlocks(ledger.source, scan.last.height + 1, ledger.head.height)) {
+    addToScan(scan, block, genesis.intervalMs);
+    last = settled?.runs.toSorted((one, other) => one.to - other.to).at(-1);
+    left = Math.max(left, last?.to ?? 0, settled?.expectedTo ?? 0);
+    if (left <= block.header.to) break;
+  }
+  return { left, last };
+}
+
+/** A membership ends later than this if blocks settled several intervals while it left. */
+async function earliestEnd({ ledger }: StreetAccounts, former: Household): Promise<number> {
+  const { from, to, keys } = former.tenancy?.undated ?? former;
   if (to !== null) return to;
 
+  // A recovery removes a household from the start of its epoch.
   const epoch = ledger.context.epochs.find(({ recovery }) => recovery?.lost.some((key) => keys.has(key)));
-  const first = Math.max(epoch ? baseHeight(epoch) : 0, ledger.base.height) + 1;
-  for await (const { block } of readBlocks(ledger.source, first, first)) return block.header.from;
-  return ledger.head.nextInterval;
+  const height = epoch ? baseHeight(epoch) : 0;
+  if (height <= ledger.base.height) return Math.max(from, ledger.base.nextInterval);
+  return (await headerAt(ledger.source, height)).to + 1;
 }

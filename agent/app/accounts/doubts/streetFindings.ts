@@ -70,7 +70,7 @@ async function findInBlocks(
   for (const limited of scan.limited) findLimitedEnergy(search, limited);
   await findLateEnergy(search, scan, blocks.since);
   for (const one of settled) await findUnsettledGaps(search, one, 0);
-  await findEnergyBetweenHouseholds(search, street.households, scan);
+  await findEnergyBetweenHouseholds(street, search, scan);
 }
 
 /** @param since the first interval whose differences the bills include */

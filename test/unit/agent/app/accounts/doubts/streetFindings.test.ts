@@ -342,17 +342,15 @@ withStreet(
 /** Ash's household follows oak's, which has left after day 1 with its counter at 50 kWh. */
 const FORMER = { ...HOUSEHOLDS[0], to: day(2), hasLeft: true };
 const NEXT = { ...HOUSEHOLDS[2], name: "oak", from: day(6) };
-const LAST_REGISTERS = { registers: [[50_000n]] };
 
 /** Returns a street in which the next household uses 4 kWh on day 6, from a counter that shows `startWh`. */
-function withNextHousehold(startWh, coverage = { edge: LAST_REGISTERS, gaps: [] }) {
+function withNextHousehold(startWh, secondDay = {}) {
   const first = counted(6, 7, startWh, startWh + 4_000n);
   first.late[0].signed.reading.member = ASH;
   first.late[0].correction.member = ASH;
   return {
-    blocks: [{ residuals: [supplied(OAK, 10_000n)] }, {}, {}, {}, {}, {}, first, {}],
+    blocks: [counted(1, 2, 40_000n, 50_000n), secondDay, {}, {}, {}, {}, first, {}],
     households: [FORMER, HOUSEHOLDS[1], NEXT],
-    head: { members: new Map([[OAK, { coverage, totals: { corrected: {} } }]]) },
   };
 }
 
@@ -389,8 +387,13 @@ for (const [what, plan, doubts] of [
   ["a new meter leaves an estimate", withNextHousehold(0n), ["0003 between-households 16000 512"]],
   [
     "a gap before the removal is left out",
-    withNextHousehold(70_000n, { edge: null, gaps: [{ from: day(1), to: day(1), before: LAST_REGISTERS }] }),
-    ["0003 between-households 16000 512"],
+    withNextHousehold(70_000n, missing(2)),
+    ["0001 unsettled-gap 10000 320", "0003 between-households 15000 480"],
+  ],
+  [
+    "a membership that ended a block later is followed to its end",
+    withNextHousehold(70_000n, counted(2, 3, 50_000n, 64_000n)),
+    ["0003 between-households 6000 192"],
   ],
   [
     "another home's energy is not compared",
@@ -401,6 +404,19 @@ for (const [what, plan, doubts] of [
   withStreet(`between two households, ${what}`, plan, async ({ run }) => {
     assert.equal((await run(1, 8)).doubts, doubts);
   });
+
+withStreet(
+  "the energy between two households is on the next bill if the first reading arrives after its own",
+  { ...withNextHousehold(70_000n), settings: { memberFee: "31" } },
+  async ({ run, change }) => {
+    const { blocks } = withNextHousehold(70_000n);
+    change({ blocks: blocks.with(6, {}) });
+    await (await run(1, 8)).commit();
+
+    change({ blocks: [...blocks.with(6, {}), blocks[6]] });
+    assert.equal((await run(8, 10)).doubts, ["0003 between-households 20000 640"]);
+  },
+);
 
 withStreet(
   "a home that a recovery has removed pays for the time until it has joined again",
