@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import type { LocalApi } from "../../api/endpoints.ts";
 import { previousConfigPath } from "../../config/settings/configFile.ts";
 import { OWNER_DIRECTORY } from "../../config/stored/ownerFiles.ts";
-import { RESET_REQUEST_FILE } from "../../config/stored/resetRequestFile.ts";
+import { isResetRequested, RESET_REQUEST_FILE } from "../../config/stored/resetRequestFile.ts";
 import { SEALED_KEY_FILE_NAME } from "../../config/stored/sealedKeyFileName.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { removeDurably, syncDirectory } from "../../files/durableFile.ts";
@@ -23,7 +23,7 @@ export type Deletion = {
   openLedger(dataDirectory: string): Promise<LedgerReader>;
   /** Entries of the data directory to keep, although edso has created them. */
   readonly spared?: readonly string[];
-  /** Receives the ledger unless it is missing or damaged. It throws to cancel. */
+  /** Receives the ledger unless it is missing or damaged, or a reset has already begun. It throws to cancel. */
   check?(ledger: LedgerReader): Promise<void>;
   /** Receives the entries that will be deleted and the foreign ones that stay. It throws to cancel. */
   confirm?(doomed: readonly string[], kept: readonly string[]): Promise<void>;
@@ -53,7 +53,7 @@ export async function deleteGateway(deletion: Deletion): Promise<void> {
   const ledger = await holdLedger(deletion);
   let doomed: readonly string[];
   try {
-    if (ledger !== null) await deletion.check?.(ledger);
+    if (ledger !== null && !hasResetBegun(dataDirectory)) await deletion.check?.(ledger);
     const found = (await readdir(dataDirectory)).filter(
       (entry) => ![...spared, RESET_REQUEST_FILE].includes(entry) && join(dataDirectory, entry) !== config,
     );
@@ -69,6 +69,11 @@ export async function deleteGateway(deletion: Deletion): Promise<void> {
   // A request that outlasted the configuration could delete the gateway that is set up next.
   await remove(dataDirectory, [RESET_REQUEST_FILE]);
   await removeDurably(config);
+}
+
+/** The agent cannot start again after the owner's request, or without its keys, so nothing is left to protect. */
+function hasResetBegun(dataDirectory: string): boolean {
+  return isResetRequested(dataDirectory) || !existsSync(join(dataDirectory, KEYS_DIRECTORY));
 }
 
 /** The gateway's own certificate stays, because the next household can check it only against the label. */

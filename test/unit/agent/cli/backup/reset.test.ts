@@ -1,7 +1,7 @@
 /** `edso reset`: what it deletes, whom it asks, and when it refuses. */
 
 import { existsSync } from "node:fs";
-import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rmdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -9,6 +9,7 @@ import { countPending, openOutbox } from "../../../../../agent/adapters/journal/
 import { existingStore } from "../../../../../agent/adapters/store/existingStore.ts";
 import type { LocalApi } from "../../../../../agent/api/endpoints.ts";
 import type { LedgerReader } from "../../../../../agent/app/dependencies.ts";
+import { requestReset } from "../../../../../agent/config/stored/resetRequestFile.ts";
 import { encode } from "../../../../../agent/core/codec.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
 import { cborEnrolment } from "../../../../../agent/core/membership/enrolment.ts";
@@ -76,6 +77,7 @@ async function writeStoppedGateway(data: string, name: string, unsent: number): 
   ]);
 
   await writeConfig(data);
+  await mkdir(join(data, "keys"));
   await writeFile(join(data, "genesis.cbor"), encodeGenesis(testGenesis(members)));
   await writeFile(join(data, "enrolment.cbor"), encode(cborEnrolment(testEnrolment(name))));
 
@@ -195,6 +197,18 @@ for (const [what, name, unsent, options, isDeleted] of [
       const run = await edso(["reset", "--data", data, "--yes", ...options], gateway);
       assert.equal([run.exit, existsSync(join(data, "outbox.journal"))], isDeleted ? [0, false] : [65, true]);
       if (!isDeleted) assert.match(run.error, /2 of its readings.*code: RESET_WOULD_LOSE/s);
+    }));
+
+for (const [what, begin] of [
+  ["that the owner has confirmed in the web UI", requestReset],
+  ["that was interrupted", (data: string) => rmdir(join(data, "keys"))],
+] as const)
+  test(`finishes a reset ${what}, although readings are in no block`, () =>
+    withTemporaryDirectory(async (data) => {
+      const gateway = await writeStoppedGateway(data, "dep1", 2);
+      await begin(data);
+      assert.is((await edso(["reset", "--data", data, "--yes"], gateway)).exit, 0);
+      assert.equal(await readdir(data), []);
     }));
 
 test("a damaged ledger does not prevent a reset, but a failing disk does", async () => {
