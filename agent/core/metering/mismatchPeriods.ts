@@ -30,6 +30,8 @@ export const PPM = 1_000_000;
 const FACTOR_TOLERANCE = 0.25;
 /** A reported period stays, so a counter first gets time to catch up, and an installer to report a swap. */
 const UNCOUNTED = { afterStartMs: DAY_MS, afterEndMs: HOUR_MS, leastWh: 1_000 } as const;
+/** A fault names the sum of a meter's excesses for this long. */
+const EXCESSES_TOGETHER_MS = 7 * DAY_MS;
 
 /**
  * Returns the periods to report, oldest first. A reported period stays when the gateway no longer lists it, as after
@@ -44,7 +46,7 @@ export function periodsToReport(
   const periods = new Map(
     reported.map((one) => [periodKey(one), endedBy(one, Math.ceil(nowMs / intervalMs))]),
   );
-  for (const mismatch of mismatches.filter((one) => concernsBills(one, nowMs))) {
+  for (const mismatch of mismatches.filter((one) => concernsBills(one, mismatches, nowMs))) {
     // A period that release 0.5.0 has reported for the whole meter must not be reported a second time.
     const whole = periodOf(mismatch, intervalMs);
     const period = before.has(periodKey(whole)) ? whole : { ...whole, role: concernedRole(mismatch) };
@@ -67,13 +69,27 @@ export function periodKey(period: MismatchPeriod): string {
   return `${meterKey(period)} ${period.from} ${period.role}`;
 }
 
-function concernsBills(mismatch: CounterMismatch, nowMs: number): boolean {
+function concernsBills(mismatch: CounterMismatch, all: readonly CounterMismatch[], nowMs: number): boolean {
   const { cause, sinceMs, untilMs } = mismatch;
   if (!isAmount(cause)) return true;
 
   const isDue =
     nowMs - sinceMs >= UNCOUNTED.afterStartMs || nowMs - (untilMs ?? nowMs) >= UNCOUNTED.afterEndMs;
-  return isDue && Math.abs(excessWh(mismatch)) >= UNCOUNTED.leastWh;
+  const amounts = cause.kind === "overcounted" ? excessesAround(mismatch, all) : [mismatch];
+  return isDue && amounts.reduce((sum, one) => sum + Math.abs(excessWh(one)), 0) >= UNCOUNTED.leastWh;
+}
+
+/** Each excess is a period of its own, but a meter's small ones count together, as its losses do. */
+function excessesAround(
+  excess: CounterMismatch,
+  all: readonly CounterMismatch[],
+): readonly CounterMismatch[] {
+  return all.filter(
+    (one) =>
+      one.cause.kind === "overcounted" &&
+      meterKey(one) === meterKey(excess) &&
+      Math.abs(one.sinceMs - excess.sinceMs) < EXCESSES_TOGETHER_MS,
+  );
 }
 
 function concernedRole({ role, cause, counted, implied }: CounterMismatch): MeterRole {
@@ -82,7 +98,7 @@ function concernedRole({ role, cause, counted, implied }: CounterMismatch): Mete
   return counted.importWh + implied.importWh === 0 ? "generation" : role;
 }
 
-function meterKey({ point, meter }: MismatchPeriod): string {
+function meterKey({ point, meter }: Pick<MismatchPeriod, "point" | "meter">): string {
   return `${point ?? ""} ${meter}`;
 }
 

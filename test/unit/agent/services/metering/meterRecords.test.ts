@@ -40,6 +40,22 @@ test("the losses of a new meter are not added to those of the meter that it repl
   assert.is(joinedLosses([loss, { ...later, serial: loss.serial }]).length, 1);
 });
 
+test("a meter's small excesses are reported one by one, once those of a week reach 1 kWh", async () => {
+  const loss = (await homeAfterReset()).records.mismatches()[0]!;
+  const excessOn = (day: number) => ({
+    ...loss,
+    cause: { kind: "overcounted" } as const,
+    sinceMs: loss.sinceMs + day * DAY_MS,
+    untilMs: loss.untilMs! + day * DAY_MS,
+    counted: { importWh: 800, exportWh: 0 },
+    implied: { importWh: 200, exportWh: 0 },
+  });
+
+  const time = { nowMs: loss.sinceMs + 30 * DAY_MS, intervalMs: QUARTER_MS };
+  const reportedOf = (days: number[]) => periodsToReport(joinedLosses(days.map(excessOn)), [], time).length;
+  assert.equal([[0], [0, 2], [0, 8]].map(reportedOf), [0, 2, 0]);
+});
+
 for (const [powerW, isReported] of [
   [-400, false],
   [-600, true],
