@@ -48,6 +48,7 @@ test("a visitor takes every action with nothing but the link, and the ledger sta
         console.log(`done: ${step.name}`);
       }
       assert.equal(tab.faults, []);
+      assert.not.match(log(), "NEIGHBOUR_ADDRESS", "an outage must not look like a wrong address");
     });
     assert.is(exitCode, 0);
     assert.match((await edso("ledger", "verify", "--data", join(data, "cottage"))).stdout, "ledger is valid");
@@ -195,6 +196,7 @@ async function backUp(tab: Tab, directory: string): Promise<void> {
   await tab.saveDownload(directory);
 }
 
+/** The demo no longer enters the first password, neither in this document nor in the next one. */
 async function changePassword(tab: Tab): Promise<void> {
   await tab.evaluate("location.hash = '#/access'");
   await tab.does(["New password", NEW_PASSWORD], ["Confirm password", NEW_PASSWORD], "Change password");
@@ -204,7 +206,6 @@ async function changePassword(tab: Tab): Promise<void> {
   for (const open of [() => tab.sees("Make a backup"), () => tab.page.reload()]) {
     await open();
     await tab.press("Make a backup", "button");
-    await tab.sees("Download the backup");
-    assert.is(await tab.page.locator("[autocomplete=current-password]").first().inputValue(), "");
+    assert.is(await tab.page.locator("form .fault").first().innerText(), "Enter your password.");
   }
 }

@@ -40,6 +40,11 @@ export class Network {
         link.roster = entries;
         this.#connect(name, link);
       },
+      // An offline gateway's transport has no roster, and its agent would take that for unusable addresses.
+      peers: () => {
+        const peers = transport.peers();
+        return peers.length > 0 ? peers : link.roster.map((entry) => ({ ...entry, connected: false }));
+      },
       publish: (channel, bytes) => {
         const read = channel === "readings" ? readWire(channel, bytes, roster.chainId, () => []) : null;
         if (read?.kind === "accept" && read.value.kind === "reading") {
