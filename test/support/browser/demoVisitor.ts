@@ -85,6 +85,12 @@ export class DemoVisitor {
   async #outcomeOf(action: DemoAction): Promise<Outcome> {
     const { link, data } = this.#demo;
     const agent = agentAt(join(data, OWN));
+
+    // The demo also skips for a change that waits, and those quarter hours do not belong to the button.
+    await eventually("the end of earlier skips", async () => {
+      const { changes } = await agent.changes();
+      return changes.every(({ state }) => state !== "waiting") && !(await askDemo(link, "view")).isSkipping;
+    });
     const before = await agent.status();
     const dso = before.office!.dsoName;
     assert.is.not(dso, OWN, "the visitor could stop the dashboard");
