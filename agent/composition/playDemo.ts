@@ -62,8 +62,9 @@ export async function playDemo(
     await issueFirstBills(await accountsOf(street, live), calendar.billed);
     const token = randomBytes(TOKEN_BYTES).toString("base64url");
     const parts = { street, live, token, logger: loggerOf("web UI") };
-    const [page] = await Promise.all([startDemoPage(parts, dependencies), live.endHistory()]);
+    const page = await startDemoPage(parts, dependencies);
     closers.push(page.stop);
+    await live.endHistory();
     terminal.out("The street is running. Open this link, and press Ctrl-C here to stop.\n\n");
     terminal.out(`  http://${LOOPBACK}:${page.welcome?.port}/?demo=${token}\n\n`);
     await live.run();

@@ -162,11 +162,13 @@ export class LiveStreet {
       if (!this.#isOffered(action)) return;
 
       const { ledger, office } = await clientOf(this.#asked()).status();
+
+      // The story must end even if its cause fails, because the panel disables its buttons until then.
       this.narrator.begin(action, ledger.height);
-      await this.#cause(action, office?.dsoName);
       this.#skipsLeft = Math.max(this.#skipsLeft, SKIPS[action]);
       this.#isSkipping = true;
 
+      await this.#cause(action, office?.dsoName);
       if (action === "stop-dso" || action === "cheat") await this.#castBallots();
     });
   }
