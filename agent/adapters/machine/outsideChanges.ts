@@ -8,7 +8,7 @@ import type { Logger } from "../../ports/logger.ts";
 
 /** Node.js has no event for a new address or a step of the clock, so both are compared this often. */
 const COMPARE_MS = 4_000;
-/** A time service corrects a running clock by less than this between two comparisons. */
+/** A time service corrects a running clock by less than this, and a timer is seldom this late. */
 const STEP_MS = 1_000;
 
 /** The dependencies of {@link idleBetweenChanges}. */
@@ -77,13 +77,19 @@ function watchFolders(folders: readonly string[], onFailure: (error: unknown) =>
 }
 
 function compareRepeatedly({ clock, addresses = ownAddresses }: OutsideModules): Cancel {
-  const read = () => ({ addresses: addresses(), offsetMs: clock.nowMs() - clock.monotonicMs() });
+  const read = () => ({
+    addresses: addresses(),
+    atMs: clock.monotonicMs(),
+    offsetMs: clock.nowMs() - clock.monotonicMs(),
+  });
   let before = read();
   const compare = () => {
     cancel = onTick(clock, COMPARE_MS, compare);
     const now = read();
-    if (now.addresses !== before.addresses || Math.abs(now.offsetMs - before.offsetMs) >= STEP_MS)
-      noteChange();
+    const hasStepped = Math.abs(now.offsetMs - before.offsetMs) >= STEP_MS;
+    // A process that was suspended has missed the checks that follow its last change.
+    const wasSuspended = now.atMs - before.atMs >= COMPARE_MS + STEP_MS;
+    if (now.addresses !== before.addresses || hasStepped || wasSuspended) noteChange();
     before = now;
   };
   let cancel = onTick(clock, COMPARE_MS, compare);

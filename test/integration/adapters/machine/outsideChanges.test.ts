@@ -57,10 +57,14 @@ test("a log that grows in a watched folder does not", () =>
     });
   }));
 
-test("a new address and a step of the clock each end it within four seconds", () =>
+test("a new address, a step of the clock and a suspension each end it within four seconds", () =>
   withTemporaryDirectory((data) =>
     withWatch([data], async ({ clock, network }) => {
-      for (const change of [() => Object.assign(network, { addresses: "" }), () => clock.stepWall(-5_000)]) {
+      for (const change of [
+        () => Object.assign(network, { addresses: "" }),
+        () => clock.stepWall(-5_000),
+        () => clock.leapTo(clock.nowMs() + 60_000),
+      ]) {
         await untilIdle(clock);
         change();
         await clock.advance(4_000);
