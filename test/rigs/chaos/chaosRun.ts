@@ -1,5 +1,7 @@
 /** The parts that all scenarios share: a watched street, the measurements during the run, and the final checks. */
 
+import { open } from "node:fs/promises";
+import { join } from "node:path";
 import { pause } from "../../../agent/cli/shared/terminal/terminal.ts";
 import type { Roster } from "../../../agent/core/membership/roster.ts";
 import { streetAt } from "../../support/storage/streetAt.ts";
@@ -112,11 +114,15 @@ export class ChaosRun {
     const untilMs = Date.now();
     this.#isEnding = true;
     this.watch.stop();
+    // A gateway that stops replaces an outbox that has groups with a file that lacks the settled readings.
+    const outboxes = await Promise.all(
+      gateways.map(({ place }) => open(join(place.directory, "outbox.journal"))),
+    );
     const unruly = await this.street.stopAll();
     const stopped = faultCheck("every gateway stops in order", unruly, "by SIGTERM, exit code 0");
     const evidence = await Promise.all(
-      gateways.map(({ name, place }) => readEvidence(name, place.directory)),
-    );
+      gateways.map(({ name, place }, at) => readEvidence(name, place.directory, outboxes[at])),
+    ).finally(() => Promise.all(outboxes.map((file) => file.close())));
     const intervals = this.#intervals(evidence, untilMs);
     const places = gateways.map(({ name, place }) => ({ name, directory: place.directory }));
     const checks = [

@@ -1,5 +1,5 @@
 /** Reads what the stopped gateways left on disk: every block of each ledger, and every reading added to each outbox. */
-import { readFile } from "node:fs/promises";
+import { type FileHandle, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { decodeJournal } from "../../../agent/adapters/journal/journalFormat.ts";
 import { decodeOutboxRecord } from "../../../agent/adapters/journal/outboxRecord.ts";
@@ -57,12 +57,17 @@ export type Evidence = {
   readonly outbox: FoundOutbox;
 };
 
-/** Reads the data directory of a stopped gateway. @throws Error or StoreError when it is unreadable */
-export async function readEvidence(name: string, directory: string): Promise<Evidence> {
+/**
+ * Reads the data directory of a stopped gateway.
+ *
+ * @param outbox the outbox's file, if it was opened before the gateway stopped
+ * @throws Error or StoreError when it is unreadable
+ */
+export async function readEvidence(name: string, directory: string, outbox?: FileHandle): Promise<Evidence> {
   return {
     name,
     chain: await readChain(join(directory, "ledger")),
-    outbox: readOutbox(await readFile(join(directory, "outbox.journal"))),
+    outbox: readOutbox(await readFile(outbox ?? join(directory, "outbox.journal"))),
   };
 }
 
