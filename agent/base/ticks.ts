@@ -73,6 +73,14 @@ export function noteChange(): void {
   postponed.clear();
 }
 
+/**
+ * Reports that the result of a check will change with time alone. Every check runs within the idle period before that
+ * deadline, so the process is not idle when it passes.
+ */
+export function noteDeadline(inMs: number): void {
+  if (inMs >= 0 && inMs <= IDLE_PERIOD_MS) noteChange();
+}
+
 /** Reports a change after a delay, unless the returned function is called first. */
 export function noteChangeIn(delayMs: number): () => void {
   return idleClock?.after(delayMs, noteChange) ?? (() => {});

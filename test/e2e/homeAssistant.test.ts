@@ -10,10 +10,12 @@ import { EnergySensors } from "../../agent/adapters/homeAssistant/energySensors.
 import { HomeAssistant } from "../../agent/adapters/homeAssistant/homeAssistant.ts";
 import { probeBroker } from "../../agent/adapters/homeAssistant/probeBroker.ts";
 import { openLogger } from "../../agent/adapters/log/pinoLogger.ts";
+import { isIdle } from "../../agent/base/ticks.ts";
 import { freePorts } from "../support/base/freePorts.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { until } from "../support/base/until.ts";
 import { FakeAgentView } from "../support/fakes/fakeAgentView.ts";
+import { withIdleProcess } from "../support/fakes/idleProcess.ts";
 import { type Heard, LOGIN, MOSQUITTO, Mosquitto } from "../support/network/mosquitto.ts";
 import { type MeteredSolo, withMeteredSolo } from "../support/processes/meteredSolo.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
@@ -78,6 +80,18 @@ if (hasPrograms("Home Assistant", MOSQUITTO, "mosquitto_sub", "openssl")) {
         assert.match(await firstLine({ url, passwordFile: directory }), "MQTT_FILE");
       }),
     ),
+  );
+
+  mqtt("a broker that stays unreachable becomes a fault, which ends the idle time", () =>
+    withIdleProcess(async (clock) => {
+      const [port] = await freePorts(1);
+      await firstLine({ url: `mqtt://127.0.0.1:${port}` }, async (client) => {
+        // The first failure is logged, which is a change of its own.
+        await clock.advance(30_000);
+        await until("the failure is a fault", () => client.fault() === "MQTT_UNREACHABLE");
+      });
+      assert.not.ok(isIdle());
+    }),
   );
 
   for (const [how, refusal] of Object.entries({ refuses: [0x20, 2, 0, 1], "hangs up on": [] }))

@@ -9,6 +9,7 @@ import type { IntervalView } from "../../api/interval.ts";
 import type { StatusView } from "../../api/status.ts";
 import type { SurplusView } from "../../api/surplus.ts";
 import type { TariffView } from "../../api/tariff.ts";
+import { noteChange } from "../../base/ticks.ts";
 import { AgentError } from "../../core/errors.ts";
 import { sensorEntityId } from "../../core/surplus/deviceNames.ts";
 import { height } from "../../core/units.ts";
@@ -327,6 +328,7 @@ export class HomeAssistant {
     if (this.#loggedFailure !== error.code) this.#modules.logger.error("mqtt.failed", error);
     this.#loggedFailure = error.code;
     this.#failures += 1;
+    if (this.#failures === REPORTED_FAILURES) noteChange();
   }
 }
 

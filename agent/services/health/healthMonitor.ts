@@ -1,6 +1,6 @@
 /** Keeps the list of current faults, remembers when each began, and reports each beginning and end once. */
 import type { FaultView, HealthChange, HealthView } from "../../api/health.ts";
-import { IDLE_PERIOD_MS, noteChange, onChangeTick } from "../../base/ticks.ts";
+import { noteDeadline, onChangeTick } from "../../base/ticks.ts";
 import { AgentError } from "../../core/errors.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -25,7 +25,7 @@ const UNCONFIRMED = " This gateway cannot tell whether that is still true.";
 /** `foundAtMs` and `beganAtMs` are on the monotonic clock. `shown` is null until the fault counts. */
 type Known = { readonly foundAtMs: number; readonly beganAtMs: number; readonly shown: FaultView | null };
 
-/** Checks the gateway's health on the ticks after a change, while a fault waits to count, and whenever somebody asks. */
+/** Checks the gateway's health on the ticks after a change and before a deadline, and whenever somebody asks. */
 export class HealthMonitor {
   readonly #modules: HealthModules;
   readonly #listeners = new Set<(change: HealthChange) => void>();
@@ -97,8 +97,7 @@ export class HealthMonitor {
     const nowMs = clock.monotonicMs();
     const { foundAtMs, beganAtMs } = before ?? { foundAtMs: nowMs, beganAtMs: nowMs - Math.max(0, lastedMs) };
     const waitMs = foundAtMs + afterMs - nowMs;
-    // An idle process would check too late for this deadline.
-    if (waitMs > 0 && waitMs <= IDLE_PERIOD_MS) noteChange();
+    noteDeadline(waitMs);
     if (waitMs > 0) return { foundAtMs, beganAtMs, shown: null };
 
     const sinceMs = clock.nowMs() - (nowMs - beganAtMs);

@@ -2,6 +2,7 @@
  * Tracks which members have recently sent a signed message, directly or through other gateways. Behind NAT
  * routers, most gateways receive each other's messages without ever being connected.
  */
+import { noteDeadline } from "../../base/ticks.ts";
 import { graceMs } from "../../core/consensus/timing.ts";
 import type { UnixMs } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -42,7 +43,11 @@ export function heardMembers(clock: Pick<Clock, "nowMs" | "monotonicMs">, interv
     },
     isHeard: (member, afterMs = Number.NEGATIVE_INFINITY) => {
       const saidAtMs = lastMs.get(member);
-      return saidAtMs !== undefined && saidAtMs > afterMs && clock.monotonicMs() - saidAtMs <= withinMs;
+      if (saidAtMs === undefined || saidAtMs <= afterMs) return false;
+
+      const leftMs = saidAtMs + withinMs - clock.monotonicMs();
+      noteDeadline(leftMs);
+      return leftMs >= 0;
     },
   };
 }

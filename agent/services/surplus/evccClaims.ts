@@ -3,7 +3,7 @@
  *
  * @source docs/reference/surplus-outputs.md, "evcc"
  */
-import { onTick } from "../../base/ticks.ts";
+import { noteChange, onTick } from "../../base/ticks.ts";
 import { EVCC_DEVICE } from "../../core/surplus/deviceNames.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Evcc, EvccAnswer } from "../../ports/evcc.ts";
@@ -32,6 +32,8 @@ export class EvccClaims {
   #lastFailure: (EvccAnswer & { readonly kind: "failed" }) | null = null;
   /** Since when evcc has answered every request, or null if it did not answer the last one. */
   #answersSinceMs: number | null = null;
+  /** The code of the notice after the last request. */
+  #noticed: string | undefined;
   #isStopped = false;
   #cancel: Cancel = () => {};
 
@@ -41,6 +43,10 @@ export class EvccClaims {
 
   start(): void {
     this.#poll().then(() => {
+      const code = this.notices()[0]?.code;
+      if (code !== this.#noticed) noteChange();
+      this.#noticed = code;
+
       if (!this.#isStopped) this.#cancel = onTick(this.#modules.clock, POLL_EVERY_MS, () => this.start());
     }, this.#modules.onFault);
   }

@@ -1,5 +1,5 @@
 /** Keeps the results of the updates current, so that their warnings begin and end even if nobody asks for the status. */
-import { onTick, type TickClock } from "../../base/ticks.ts";
+import { noteChange, onTick, type TickClock } from "../../base/ticks.ts";
 import type {
   LastUpdate,
   SystemUpdateFailure,
@@ -40,7 +40,9 @@ export async function followLastUpdate(
 
   const refresh = async () => {
     cancel = onTick(clock, READ_EVERY_MS, refresh);
-    Object.assign(update, await read());
+    const results = await read();
+    if (JSON.stringify(results) !== JSON.stringify(update)) noteChange();
+    Object.assign(update, results);
   };
   let cancel = onTick(clock, READ_EVERY_MS, refresh);
   closers.push(async () => cancel());

@@ -4,6 +4,7 @@
  */
 
 import type { SettlementView } from "../../api/status.ts";
+import { noteDeadline } from "../../base/ticks.ts";
 import { longestRoundMs } from "../../core/consensus/timing.ts";
 import { contextOfNext, type LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
@@ -44,7 +45,10 @@ export function settlementView(facts: SettlementFacts): SettlementView {
   const ended = intervalAt(nowMs, intervalMs) - state.nextInterval;
   const dueMs = cutOffMs(context, state);
   const limitMs = OVERDUE_ROUNDS * longestRoundMs(intervalMs, gatewayCount(contextOfNext(context, state)));
-  const isOverdue = nowMs - Math.max(dueMs, heightSinceMs) > limitMs;
+  const leftMs = Math.max(dueMs, heightSinceMs) + limitMs - nowMs;
+  noteDeadline(leftMs);
+
+  const isOverdue = leftMs < 0;
   return {
     state: isOverdue && behindBy === 0 ? "no-quorum" : "settling",
     since: isOverdue && behindBy === 0 ? new Date(unixMs(dueMs)).toISOString() : null,
