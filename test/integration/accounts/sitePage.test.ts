@@ -212,13 +212,12 @@ test("around a move, each tenant's page opens on its own year, and gives a bill 
       const at = (local: string) => houseInterval(local) * context.genesis.intervalMs;
 
       await until("2024-12-31 02:00");
-      await ok("site tenant 3 --name Newcomer");
+      await ok("site move flat-1 --to 3 --on 2024-12-31T12:00 --name Newcomer");
       const { own, figures } = await pageOf(3);
       assert.equal([own.name, own.stays, figures.totalCents, await pageOf(4)], ["Newcomer", [], 0, null]);
 
-      await ok("site move flat-1 --to 3 --on 2024-12-31T12:00");
       await until("2025-01-01 02:00");
-      await ok(`bill --from 2024-12-31 --to 2025-01-01 --out ${join(directory, "out")}`);
+      await ok(`bill --all --from 2024-12-31 --to 2025-01-01 --out ${join(directory, "out")}`);
       const pages = [await pageOf(1), await pageOf(3)];
       assert.equal(
         pages.map(({ period, bills: [bill] }) => [period, bill?.fromMs, bill?.toMs]),
