@@ -39,8 +39,8 @@ export type OutboxOptions = {
   /** Maximum number of readings that are not yet in a block. */
   readonly maxPending?: number;
   /**
-   * Whether simultaneous appends, or the releases of one block, may be written as one group, with one sync. Until the outbox is closed, a release
-   * that predates groups refuses the file. The default is false.
+   * Whether simultaneous appends, or the releases of one block, may be written as one group, with one sync. Until the
+   * outbox is closed, a release that predates groups refuses the file. The default is false.
    */
   readonly mayGroup?: () => Promise<boolean>;
 };
