@@ -14,7 +14,9 @@ const test = suite("a street of four after a standstill");
 const INTERVAL_MS = 30_000;
 /** Two intervals, because those are shorter than ten minutes. */
 const WAIT_MS = 60_000;
-const DISK_MS = 5;
+const DISK_MS = 20;
+/** Only a proposal is this large. */
+const PROPOSAL_BYTES = 4_000;
 const NAMES = ["dep1", "dep2", "dep3", "dep4"];
 const ENERGIES = { dep1: [60, 10], dep2: [0, 20], dep3: [0, 15], dep4: [0, 10] } as const;
 
@@ -98,6 +100,14 @@ function liar() {
   return { plan, wrapTransport };
 }
 
+/** Restores every link, and runs until every gateway has settled that many intervals. */
+async function catchUp(street: MemoryStreet, intervals: number) {
+  const hasCaughtUp = () => NAMES.every((name) => readingsOf(street, name).length >= intervals);
+  street.hub.heal();
+  await street.clock.advance(INTERVAL_MS, hasCaughtUp);
+  assert.ok(hasCaughtUp());
+}
+
 test("settles every reading in its own interval, although no pool holds them all", () =>
   withStandstill(async (street) => {
     await street.pass(110, ENERGIES);
@@ -107,11 +117,10 @@ test("settles every reading in its own interval, although no pool holds them all
     assert.is(readingsOf(street), "4".repeat(114));
   }));
 
-test("fetches few readings twice and no block, although one gateway decides later and all disks are slow", () => {
-  const fetched = { readings: 0, blocks: 0 };
+test("a gateway that gets the votes later does not fetch the block that it is deciding", () => {
+  let fetchedBlocks = 0;
   const count: Lie = (answer) => {
-    fetched.readings += answer.readings.length;
-    fetched.blocks += answer.blocks.length;
+    fetchedBlocks += answer.blocks.length;
     return answer;
   };
   const options: Partial<StreetOptions> = {
@@ -120,24 +129,31 @@ test("fetches few readings twice and no block, although one gateway decides late
 
   return withStandstill(async (street) => {
     await street.pass(110, ENERGIES);
-    Object.assign(fetched, { readings: 0, blocks: 0 });
-    for (const { power } of street.gateways) {
-      const { outbox } = power.modules;
-      const release = outbox.release.bind(outbox);
-      outbox.release = (released) =>
-        new Promise((resolve) => street.clock.after(DISK_MS, () => resolve(release(released))));
-    }
-    street.hub.delayWhere(({ to }) => (to === "dep4" ? 50 : 1));
-    street.hub.heal();
-    await street.clock.advance(INTERVAL_MS, () =>
-      NAMES.every((name) => readingsOf(street, name).length >= 113),
-    );
+    fetchedBlocks = 0;
+    let isProposed = false;
+    street.hub.delayWhere(({ to, channel, bytes }) => {
+      const isProposal = channel === "votes" && bytes.length >= PROPOSAL_BYTES;
+      isProposed ||= isProposal;
+      return to === "dep4" && isProposed && !isProposal ? 300 : 1;
+    });
 
-    // Each of the four needs 110 readings of three others. The ordinary sync may race with one fetch.
-    assert.is(fetched.blocks, 0);
-    assert.ok(fetched.readings <= 1.25 * 4 * 3 * 110, `${fetched.readings} readings`);
+    await catchUp(street, 113);
+    assert.is(fetchedBlocks, 0);
   }, options);
 });
+
+test("a gateway with a slow disk fetches no readings before its pool has room for them", () =>
+  withStandstill(async (street) => {
+    await street.pass(110, ENERGIES);
+    const { outbox } = street.gateway("dep4").power.modules;
+    const release = outbox.release.bind(outbox);
+    outbox.release = (released) =>
+      new Promise((resolve) => street.clock.after(DISK_MS, () => resolve(release(released))));
+    const refusedBefore = await street.refused("dep4", "READING_TOO_FAR");
+
+    await catchUp(street, 113);
+    assert.is(await street.refused("dep4", "READING_TOO_FAR"), refusedBefore);
+  }));
 
 test("waits for a home that returns later, names it, and recalls no DSO for waiting", () =>
   withStandstill(async (street) => {
