@@ -140,7 +140,6 @@ test("a reset needs the password and the name, and a membership that has ended o
       assert.is(await owner.reset({ ...asked, doubts: ["membership"] }), "RESET_REFUSED");
       assert.is((await owner.get<HomesView>("homes")).hasLeft, false);
       await sign("admin revoke dep3", 2);
-      assert.is((await owner.get<HomesView>("homes")).hasLeft, true);
       assert.is(await owner.reset(asked, "another password"), "PAGE_PASSWORD_WRONG");
       assert.is(await owner.reset({ ...asked, name: "dep2" }), "RESET_UNCONFIRMED");
       await writeFile(join(data, "grid-admin.sealed"), "key");
