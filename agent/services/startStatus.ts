@@ -38,7 +38,6 @@ export async function startStatus(
 ): Promise<Pick<NotifierModules, "mayLast"> & { readonly view: AgentView }> {
   const update = await followLastUpdate(services, closers);
   const counterChecks = await startCounterChecks(services, closers);
-  startMismatchReports({ ...services, mismatches: () => counterChecks.mismatches() }, closers);
   const blockWatch = new BlockWatch(services);
   closers.push(async () => blockWatch.stop());
   await blockWatch.start();
@@ -49,6 +48,9 @@ export async function startStatus(
   });
   closers.push(async () => installation.stop());
   installation.start();
+  // Of two periods with the same start, the later one is reported, and only the counters' checks have a factor.
+  const mismatches = () => [...installation.mismatches(), ...counterChecks.mismatches()];
+  startMismatchReports({ ...services, mismatches }, closers);
   const adminKey = new AdminKeyWatch(services);
   closers.push(() => adminKey.stop());
   adminKey.start();

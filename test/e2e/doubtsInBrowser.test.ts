@@ -55,7 +55,7 @@ test("the other bills are issued while two wait, and each doubt is decided on th
     await german.sees("Es wurde nichts gespeichert");
     await german.sees("Eine Rechnung wartet auf Ihre Entscheidung");
     await german.does(["Ihre Entscheidung", { option: "Eigenen Betrag nachfordern" }]);
-    await shows(german, "Ein Zähler hat einen Teil der Energie nicht gezählt.");
+    await shows(german, "Ein Zähler hat einen Teil der Energie nicht gezählt");
     await german.does(
       ["Betrag einschließlich Steuer", "4,20"],
       ["Ihr Passwort", PASSWORD],

@@ -94,8 +94,10 @@ function excessesAround(
 
 function concernedRole({ role, cause, counted, implied }: CounterMismatch): MeterRole {
   if (role !== "grid" || cause.kind === "direction" || cause.kind === "exchanged") return role;
-  if (counted.exportWh + implied.exportWh === 0) return "consumption";
-  return counted.importWh + implied.importWh === 0 ? "generation" : role;
+  const hasImport = counted.importWh + implied.importWh > 0;
+  const hasExport = counted.exportWh + implied.exportWh > 0;
+  if (hasImport === hasExport) return role;
+  return hasImport ? "consumption" : "generation";
 }
 
 function meterKey({ point, meter }: Pick<MismatchPeriod, "point" | "meter">): string {

@@ -1,15 +1,17 @@
 /**
  * Observes each meter of a running gateway once in every interval, and reports the verdict on its installation as
- * faults. It never changes what is settled.
+ * faults, and as mismatches for which bills wait. It never changes what is settled.
  *
  * @source docs/reference/installation-checks.md, "On a running gateway"
  */
 import { isAgentError } from "../../core/errors.ts";
 import { findingText } from "../../core/installation/findingText.ts";
 import { type Observation, observationOf } from "../../core/installation/observation.ts";
-import type { Installation } from "../../core/installation/rules.ts";
+import type { Finding, Installation } from "../../core/installation/rules.ts";
 import { type Evidence, findingsOf, NO_EVIDENCE, withObservation } from "../../core/installation/verdict.ts";
-import type { Fuel } from "../../core/membership/meterRoles.ts";
+import type { Fuel, MeterRole } from "../../core/membership/meterRoles.ts";
+import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
+import { NO_FLOWS } from "../../core/metering/uncountedEnergy.ts";
 import { DAY_MS } from "../../core/units.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { MeterSample } from "../../ports/meter.ts";
@@ -17,13 +19,21 @@ import type { MeteredMeter } from "../metering/meterReader.ts";
 import { type FoundFault, fault } from "./fault.ts";
 import { meterText, type ShownMeter, subjectOf } from "./meterFaults.ts";
 
-type Observed = ShownMeter & { readonly fuel: Fuel | null };
+type Observed = ShownMeter & { readonly place: number; readonly fuel: Fuel | null };
+
+type Known = {
+  readonly evidence: Evidence;
+  /** The number of the round that last added to the evidence. */
+  readonly round: number;
+  /** Since when the observations have shown or suggested a finding, on the monotonic clock. */
+  readonly sinceMs: number;
+};
 
 /** The dependencies of {@link InstallationWatch}. */
 export type InstallationModules = {
   readonly meters: () => readonly Observed[];
   readonly genesis: { readonly intervalMs: number; readonly timeLapse: number };
-  readonly clock: Pick<Clock, "nowMs" | "after">;
+  readonly clock: Clock;
   readonly onFault: (error: unknown) => void;
 };
 
@@ -40,8 +50,8 @@ const LONGEST_SOLAR_EXPORT_MS = DAY_MS;
 /** Keeps the evidence about each meter's installation for as long as the agent runs. */
 export class InstallationWatch {
   readonly #modules: InstallationModules;
-  /** The evidence by {@link keyOf}, with the number of the round that last added to it. */
-  readonly #known = new Map<string, { readonly evidence: Evidence; readonly round: number }>();
+  /** What is known of each meter, by {@link keyOf}. */
+  readonly #known = new Map<string, Known>();
   #round = 0;
   #cancel: Cancel = () => {};
   #isStopped = false;
@@ -69,16 +79,46 @@ export class InstallationWatch {
 
   /** Returns one fault for each confirmed finding. */
   faults(): readonly FoundFault[] {
-    const { meters, genesis } = this.#modules;
-    const perDay = LONGEST_SOLAR_EXPORT_MS / (genesis.intervalMs * genesis.timeLapse);
-    return meters().flatMap((one) =>
-      findingsOf(this.#known.get(keyOf(one.meter))?.evidence ?? NO_EVIDENCE, perDay).map((finding) => {
+    return this.#modules.meters().flatMap((one) =>
+      this.#findingsOf(one.meter).map((finding) => {
         const { code, why, fix } = findingText(finding);
         const subject = `${subjectOf(one.meter)}${"phase" in finding ? `, ${finding.phase}` : ""}`;
         const severity = finding.weight === "fatal" ? "error" : "warning";
         return fault(code, severity, { subject, says: `At ${meterText(one)}, ${why}.`, next: fix });
       }),
     );
+  }
+
+  /**
+   * Returns an open mismatch for each confirmed finding that affects the counted energy. Its factor of 0 says that the
+   * amount is not known. Without a trusted clock, its start is not known either, so it is listed only afterwards.
+   */
+  mismatches(): readonly CounterMismatch[] {
+    const { meters, clock } = this.#modules;
+    if (clock.trust() === "unsynchronised") return [];
+
+    const offsetMs = clock.nowMs() - clock.monotonicMs();
+    return meters().flatMap(({ meter, place }) =>
+      this.#findingsOf(meter)
+        .filter(affectsEnergy)
+        .map((finding) => ({
+          point: meter.point ?? null,
+          meter: place,
+          role: concernedRole(finding, meter),
+          serial: meter.serial ?? "",
+          cause: { kind: "scale", factor: 0 },
+          sinceMs: offsetMs + (this.#known.get(keyOf(meter))?.sinceMs ?? 0),
+          untilMs: null,
+          counted: NO_FLOWS,
+          implied: NO_FLOWS,
+        })),
+    );
+  }
+
+  #findingsOf(meter: MeteredMeter): readonly Finding[] {
+    const { intervalMs, timeLapse } = this.#modules.genesis;
+    const perDay = LONGEST_SOLAR_EXPORT_MS / (intervalMs * timeLapse);
+    return findingsOf(this.#known.get(keyOf(meter))?.evidence ?? NO_EVIDENCE, perDay);
   }
 
   async #observeAll(untilMs: number): Promise<void> {
@@ -105,11 +145,25 @@ export class InstallationWatch {
       const read = endMs <= untilMs && !meter.isUtility ? await readOut(meter) : null;
       const seen = read ?? sampled(meter.responses?.().newest?.sample);
       if (seen === null) continue;
-      const before = this.#known.get(keyOf(meter))?.evidence ?? NO_EVIDENCE;
-      const evidence = withObservation(before, seen, installationOf(meter, all));
-      this.#known.set(keyOf(meter), { evidence, round: this.#round });
+
+      const before = this.#known.get(keyOf(meter));
+      const evidence = withObservation(before?.evidence ?? NO_EVIDENCE, seen, installationOf(meter, all));
+      const wasSuspected = before?.evidence.tallies.some((tally) => tally && affectsEnergy(tally.finding));
+      const sinceMs = before && wasSuspected ? before.sinceMs : this.#modules.clock.monotonicMs();
+      this.#known.set(keyOf(meter), { evidence, round: this.#round, sinceMs });
     }
   }
+}
+
+/** A master that queries only other devices can disturb a read, but it cannot change a value. */
+function affectsEnergy({ kind, weight }: Finding): boolean {
+  return kind !== "other-master" || weight === "fatal";
+}
+
+/** The role tells the treasurer whether a sale or a purchase is in doubt. */
+function concernedRole({ kind }: Finding, { role }: MeteredMeter): MeterRole {
+  if (kind === "unsettled-export") return "generation";
+  return kind === "unsettled-import" ? "consumption" : role;
 }
 
 /** An inverter and its meter share an address, and so do the channels of some devices. */

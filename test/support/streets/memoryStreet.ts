@@ -95,6 +95,7 @@ export type StreetOptions = {
     | "admission"
     | "baselineStore"
     | "meterRecordStore"
+    | "mismatchReportStore"
     | "openRecords"
     | "agePerBlock"
     | "clockNotes"

@@ -33,7 +33,7 @@ export const enProblems: ProblemTexts = {
   clockWrong: { title: "The clock differs from your street’s time", means: "Your energy may be settled late.", action: "Compare the gateway’s clock with the time on this device." },
   adapter: { title: "The connection to a meter is lost", means: COUNTS, action: "Check that the meter has power, and check its cable or network connection to the gateway." },
   meterBus: { title: "Another device is querying your meter", means: "Readings can be lost or confused, so your energy may be settled wrongly.", action: "Ask your installer to give the gateway a meter connection of its own." },
-  meterInstalled: { title: "A meter seems to be installed wrongly", means: "Your energy is settled as the meter counts it, which may be wrong.", action: "Ask your installer to check the meter’s wiring and settings." },
+  meterInstalled: { title: "A meter seems to be installed wrongly", means: "If this can change your bill, the bill waits for a decision.", action: "Ask your installer to check the meter’s wiring and settings." },
   meterSilent: { title: "A meter is not providing readings", means: COUNTS, action: "Check that the meter is on and that its cable or network connection works. Do not break any seals. An inverter may just be off under snow." },
   meterOther: { title: "A different meter is connected", means: "Its serial number is not the registered one, so its readings are not used.", action: SWAP },
   meterJumped: { title: "A meter’s counter has jumped", means: "The energy around the jump is not settled.", action: SWAP },

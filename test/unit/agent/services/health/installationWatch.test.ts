@@ -2,6 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { MeterRole } from "../../../../../agent/core/membership/meterRoles.ts";
+import { periodsToReport } from "../../../../../agent/core/metering/mismatchPeriods.ts";
 import { HOUR_MS } from "../../../../../agent/core/units.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";
 import { InstallationWatch } from "../../../../../agent/services/health/installationWatch.ts";
@@ -18,6 +19,55 @@ const test = suite("the installation on a running gateway");
 test("a reversed phase of a generator is an error that names the phase", async () => {
   const { after } = await scene("generation", () => threePhases([-3_000, 3_000, -3_000]));
   assert.is(await after(1), "error METER_PHASE generation, unit 1, L2");
+});
+
+const DEAD_PHASE = { voltageL2: 0, currentL1: 4, currentL2: 20, currentL3: 4 };
+const WRONG = [
+  ["a dead phase", "grid", threePhases([900, 0, 900], DEAD_PHASE), "grid"],
+  ["a reversed phase", "generation", threePhases([-3_000, 3_000, -3_000]), "generation"],
+  ["export that is not settled", "consumption", threePhases([-900, -900, -900]), "generation"],
+  ["import that is not settled", "generation", threePhases([900, 900, 900]), "consumption"],
+] as const;
+
+for (const [name, role, wrong, concerned] of WRONG)
+  test(`${name} is reported to the treasurer as uncounted energy, from its first observation`, async () => {
+    const right = threePhases(role === "generation" ? [-900, -900, -900] : [900, 900, 900]);
+    const { after, reported } = await scene(role, (hour) => (hour < 1 ? right : wrong));
+    await after(1.5);
+    assert.equal(reported(), []);
+    await after(1);
+    const period = {
+      point: null,
+      meter: 0,
+      role: concerned,
+      cause: "scale",
+      factorPpm: 0,
+      from: 4,
+      to: null,
+    };
+    assert.equal(reported(), [period]);
+  });
+
+test("a finding is reported only once the clock can date it", async () => {
+  const { after, reported, clock } = await scene("generation", () => threePhases([-3_000, 3_000, -3_000]));
+  clock.stepWall(-48 * HOUR_MS);
+  clock.setTrust("unsynchronised");
+  await after(2);
+  assert.equal(reported(), []);
+  clock.stepWall(48 * HOUR_MS);
+  clock.setTrust("synchronised");
+  assert.is(reported()[0]?.from, 0);
+});
+
+test("another master holds bills only if it queries the same meter", async () => {
+  for (const [otherMaster, periods] of [
+    ["same-bus", 0],
+    ["same-meter", 1],
+  ] as const) {
+    const { after, reported } = await scene("grid", () => ({ ...threePhases([900, 900, 900]), otherMaster }));
+    assert.match(await after(1), "METER_OTHER_MASTER");
+    assert.is(reported().length, periods);
+  }
 });
 
 test("a phase that exports day and night is reported after a day", async () => {
@@ -100,7 +150,13 @@ async function scene(
 
   const watch = new InstallationWatch({
     meters: () =>
-      meters.map(({ meter }) => ({ meter, live: liveSample(meter, undefined), hasWorked: true, fuel: null })),
+      meters.map(({ meter }) => ({
+        meter,
+        live: liveSample(meter, undefined),
+        hasWorked: true,
+        place: 0,
+        fuel: null,
+      })),
     genesis: { intervalMs: INTERVAL_MS, timeLapse: 1 },
     clock,
     onFault: (error) => assert.unreachable(String(error)),
@@ -113,5 +169,13 @@ async function scene(
       .map(({ severity, code, subject }) => `${severity} ${code} ${subject}`)
       .join();
   };
-  return { after, asked, meters };
+  const first = clock.nowMs() / INTERVAL_MS;
+  const reported = () =>
+    periodsToReport(watch.mismatches(), [], { nowMs: clock.nowMs(), intervalMs: INTERVAL_MS }).map(
+      (period) => ({
+        ...period,
+        from: period.from - first,
+      }),
+    );
+  return { after, reported, asked, meters, clock };
 }
