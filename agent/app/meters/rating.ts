@@ -23,7 +23,7 @@ export function parseRating(text: string): Parsed<number> {
     );
   if (value >= LEAST_BARE_RATING_W || watts !== text) return { value };
   return {
-    message: `is only ${text} W, and energy above the rating is not settled`,
+    message: `is only ${text} W, and bills wait for a decision if more than the rating flows`,
     fix: `add the unit: ${text}kW, or ${text}W if you really mean watts`,
   };
 }
