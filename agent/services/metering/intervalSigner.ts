@@ -111,7 +111,7 @@ export class IntervalSigner {
   async #measureInterval(
     { interval, time }: Pick<ReadingDraft, "interval" | "time">,
     start: Boundary["sample"] | null,
-    { sample: end, isNewBase, followsGrid }: Boundary,
+    { sample: end, isNewBase, followsGrid, isDatedLater }: Boundary,
   ): Promise<void> {
     const { onReading, baseline } = this.#modules;
     const { genesis, connectionRatingW } = this.#options;
@@ -145,9 +145,12 @@ export class IntervalSigner {
     // The reading is on disk once it is signed, and only then may the neighbours see it.
     const signed = await this.#sign({ interval, time, content });
     if (signed === null) return;
+    if (content.kind === "missing") this.#noteMissingInterval(interval, content.reason);
+
+    // Samples that were dated later have no frames, and their readings are sent in the order of late readings.
+    if (isDatedLater) return;
     if (content.kind === "measured" && start !== null)
       this.#keepFrames({ interval, framesHash: content.framesHash }, start, end);
-    if (content.kind === "missing") this.#noteMissingInterval(interval, content.reason);
     this.#deliverAfter(intervalEndMs(interval, intervalMs), signed, onReading);
   }
 

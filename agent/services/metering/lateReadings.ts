@@ -47,7 +47,7 @@ export type LateReadingsModules = {
   /** Returns the service that knows a member's registers at boundaries that no reading states. */
   readonly meteringOf?: (
     member: MemberId,
-  ) => Pick<MeteringService, "countedBoundary" | "counterHistory"> | undefined;
+  ) => Pick<MeteringService, "countedBoundary" | "counterHistory" | "hasUndatedSamples"> | undefined;
   readonly storedBaselineOf?: (member: RosterMember) => OwnBaseline | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -165,6 +165,9 @@ export class LateReadings {
    */
   async #signCatchUps(id: MemberId): Promise<void> {
     const { readingsOf, meteringOf, clock, logger, onReading } = this.#modules;
+    // Such samples are about to fill a gap, whose intervals must not be signed here as well.
+    if (meteringOf?.(id)?.hasUndatedSamples) return;
+
     // A reading states how far its time can be trusted, and an unset clock gives no such statement.
     const time = clock.trust();
     const plan = time === "unsynchronised" ? null : this.#plan(id);

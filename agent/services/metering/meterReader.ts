@@ -167,7 +167,7 @@ export class MeterReader {
    * @param before the results at the previous boundary; empty if there was none
    */
   read(before: readonly ReadMeter[], terms: BoundaryTerms): Promise<readonly ReadMeter[]> {
-    const ask = (metered: MeteredMeter, index: number) => this.#read(metered, index, before[index], terms);
+    const ask = (metered: MeteredMeter, index: number) => this.readOne(metered, index, before[index], terms);
     if (!terms.mayStandIn || this.#meters.length === 1) return Promise.all(this.#meters.map(ask));
     const others = this.#meters.map((metered, index) =>
       metered.role === "generation" ? null : ask(metered, index),
@@ -205,7 +205,8 @@ export class MeterReader {
     });
   }
 
-  async #read(
+  /** Reads one meter, without a deadline. */
+  async readOne(
     metered: MeteredMeter,
     index: number,
     before: ReadMeter | undefined,

@@ -9,7 +9,7 @@ import { type CountedBoundary, countedBoundary } from "../../core/metering/perio
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import { MAX_SWAPS, type MeterSwap } from "../../core/metering/swap.ts";
 import { type IntervalIndex, intervalIndex, unixMs } from "../../core/units.ts";
-import type { Cancel } from "../../ports/clock.ts";
+import type { Cancel, ClockTrust } from "../../ports/clock.ts";
 import type { MeterSample } from "../../ports/meter.ts";
 import { IntervalSigner } from "./intervalSigner.ts";
 import type { Boundary, MeteringModules, MeteringOptions } from "./meteringModules.ts";
@@ -17,6 +17,8 @@ import { type LastSample, MeterReader } from "./meterReader.ts";
 import { sampledMeter } from "./meterRegisters.ts";
 import { MeterSerials } from "./meterSerials.ts";
 import { OwnCounters } from "./ownCounters.ts";
+import type { IsSignable } from "./signableIntervals.ts";
+import { type BoundaryAnswers, UndatedSamples } from "./undatedSamples.ts";
 
 /** Reads the meters at interval boundaries, and follows their swaps and resets. */
 export class MeteringService {
@@ -32,6 +34,7 @@ export class MeteringService {
   /** The meter swaps in intervals that have not been signed yet. */
   #swaps: readonly Omit<MeterSwap, "oldEnd">[] = [];
   #cancel: Cancel = () => {};
+  #hasUndatedSamples = false;
   #isStopped = false;
 
   constructor(options: MeteringOptions, modules: MeteringModules) {
@@ -61,6 +64,11 @@ export class MeteringService {
     this.#reader.stop();
     this.#signer.stop();
     this.#cancel();
+  }
+
+  /** True from the first sample without a trusted clock until the readings of that time are signed. */
+  get hasUndatedSamples(): boolean {
+    return this.#hasUndatedSamples;
   }
 
   /** Returns the latest result of each meter, in enrolment order. */
@@ -167,7 +175,9 @@ export class MeteringService {
 
   #scheduleBoundary(boundary: IntervalIndex): void {
     if (this.#isStopped) return;
-    const { clock, onFault } = this.#modules;
+    if (this.#isUndated()) return void this.#meterUndated().catch((error: unknown) => this.#fail(error));
+
+    const { clock } = this.#modules;
     const { intervalMs } = this.#options.genesis;
     const dueMs = intervalStartMs(boundary, intervalMs) - this.#reader.leadMs(intervalMs);
     // Wait one interval at most, so that a change of the clock is noticed by then.
@@ -175,34 +185,102 @@ export class MeteringService {
     this.#cancel = clock.after(delayMs, () => {
       const lateMs = clock.nowMs() - dueMs;
       if (lateMs < 0 || lateMs > intervalMs / 2) return this.#scheduleBoundary(this.#nextBoundary());
-      this.#readBoundary(boundary).catch((error: unknown) => {
-        this.stop();
-        onFault(error);
-      });
+      this.#readBoundary(boundary).catch((error: unknown) => this.#fail(error));
     });
   }
 
+  #fail(error: unknown): void {
+    this.stop();
+    this.#modules.onFault(error);
+  }
+
   async #readBoundary(boundary: IntervalIndex): Promise<void> {
-    const { clock, meters, logger } = this.#modules;
+    const { clock } = this.#modules;
     const answers = await this.#reader.read(
       this.#start?.sample ?? [],
       this.#options.counters.terms(boundary),
     );
     if (this.#isStopped) return;
 
+    const isSignable = this.#options.signableIntervals();
+    await this.#passBoundary(
+      { boundary, monotonicMs: clock.monotonicMs(), answers, isSignable },
+      clock.trust(),
+    );
+    this.#scheduleBoundary(this.#nextBoundary());
+  }
+
+  /**
+   * Returns true while samples must be kept until the clock can date them. The bus of a site cannot be read so often,
+   * and a meter that sends its counters at fixed times has none in between.
+   */
+  #isUndated(): boolean {
+    const { clock, meters } = this.#modules;
+    const isHome = meters.some(({ point }) => point === undefined);
+    return clock.trust() === "unsynchronised" && isHome && !this.#reader.schedule.hasPeriodicMeter;
+  }
+
+  /** Keeps samples until the clock is trusted, and then signs what a trusted clock would have let it sign. */
+  async #meterUndated(): Promise<void> {
+    const { clock, meters, logger } = this.#modules;
+    const samples = new UndatedSamples(meters, this.#options.genesis.intervalMs, clock);
+    const terms = this.#options.counters.terms(this.#nextBoundary());
+    // The neighbours will have closed these intervals by the time at which they are signed.
+    const isSignable = this.#options.signableIntervals();
+    this.#start = null;
+    this.#hasUndatedSamples = true;
+    logger.warn("reading.withheld", { clock: clock.trust() });
+
+    while (this.#isUndated() && !this.#isStopped) {
+      samples
+        .take((metered, place, before) => this.#reader.readOne(metered, place, before, terms))
+        .catch((error: unknown) => this.#fail(error));
+      await new Promise<void>((resolve) => {
+        this.#cancel = clock.after(samples.everyMs, resolve);
+      });
+    }
+
+    await this.#passDated(samples.boundaries(), isSignable);
+    this.#hasUndatedSamples = false;
+    this.#scheduleBoundary(this.#nextBoundary());
+  }
+
+  /** Passes the boundaries that the clock has just dated, unless their dates are in doubt. */
+  async #passDated(dated: readonly BoundaryAnswers[], isSignable: IsSignable): Promise<void> {
+    const { counters, signableIntervals } = this.#options;
+    const trust = this.#modules.clock.trust();
+    const [first] = dated;
+    if (first === undefined || trust === "unsynchronised" || this.#reader.schedule.hasPeriodicMeter) return;
+
+    // A clock that puts the first sample or the present into a time that was already closed or signed is behind.
+    if (!isSignable(first.boundary) || !signableIntervals()(this.#nextBoundary()))
+      return this.#modules.logger.warn("reading.out-of-order", { interval: first.boundary });
+
+    // The GridAdmin may have closed a part of the gap, and earlier samples would then look like a reset.
+    const settled = Math.max(...counters.recalled().map((counter) => counter?.at ?? 0));
+    for (const read of dated.filter(({ boundary }) => boundary >= settled)) {
+      // A swap may have been placed by the clock that was not trusted, so its place among the samples is unknown.
+      if (this.#isStopped || this.#swaps.length > 0) return;
+      await this.#passBoundary({ ...read, isSignable, isDatedLater: true }, trust);
+    }
+  }
+
+  /** Judges the samples of a boundary, and has the interval that ends there signed. */
+  async #passBoundary(
+    { answers, ...read }: BoundaryAnswers & Pick<Boundary, "isSignable" | "isDatedLater">,
+    trust: ClockTrust,
+  ): Promise<void> {
+    const { meters, logger } = this.#modules;
+    const { boundary } = read;
     const before = this.#start;
-    const trust = clock.trust();
-    const read = {
-      boundary,
-      monotonicMs: clock.monotonicMs(),
-      isSignable: this.#options.signableIntervals(),
-    };
 
     // The counters are judged only under a trusted clock, because an unset one cannot say to which interval a sample
     // belongs. If the clock has stepped back behind a swap, the new meter must not be read before the swap's interval.
     const isBeforeSwap = this.#swaps.some(({ interval }) => interval > boundary);
     const done = this.#swaps.filter(({ interval }) => interval < boundary);
-    const withPower = answers.map((answer, meterIndex) => this.#withPower(answer, meterIndex));
+    const withPower = read.isDatedLater
+      ? answers
+      : answers.map((answer, meterIndex) => this.#withPower(answer, meterIndex));
     this.#start =
       trust === "unsynchronised" || isBeforeSwap
         ? null
@@ -221,8 +299,6 @@ export class MeteringService {
       this.#swaps = this.#swaps.filter((swap) => !done.includes(swap));
       await this.#keepBaseline(this.#start);
     }
-
-    this.#scheduleBoundary(this.#nextBoundary());
   }
 
   /** Adds what the random samples have shown, against which the registers are checked. */

@@ -53,4 +53,6 @@ export type Boundary = StatedCounters & {
    * signed, as a late reading.
    */
   readonly isSignable: IsSignable;
+  /** True if its samples were taken before the clock was trusted, and were dated afterwards. */
+  readonly isDatedLater?: true;
 };

@@ -8,15 +8,18 @@ import { type Block, readBlock } from "../../../agent/core/ledger/blocks/block.t
 import { readState } from "../../../agent/core/ledger/state/state.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
-import { MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
+import { MemoryStreet, type StreetOptions, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const NAMES = ["dep1", "dep2", "dep3", "dep4"] as const;
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;
 
 const outages = suite("a street of four, after an outage");
 
-async function withStreet(run: (street: MemoryStreet) => Promise<void>): Promise<void> {
-  const street = new MemoryStreet({ gateways: 4 });
+async function withStreet(
+  run: (street: MemoryStreet) => Promise<void>,
+  options: Partial<StreetOptions> = {},
+): Promise<void> {
+  const street = new MemoryStreet({ gateways: 4, ...options });
   await street.start();
   try {
     await run(street);
@@ -103,6 +106,63 @@ outages("settles what a gateway measured without peers late, in order and once",
     checkNothingIsLost(street);
     assert.ok((await outboxOf(street, "dep4")) <= 1);
   }),
+);
+
+/** Returns dep4's late readings after a network outage in which it restarts, with or without a real-time clock. */
+async function lateAfterRestarts(restarts: number, hasRealTimeClock: boolean): Promise<readonly string[]> {
+  const withoutNtp: string[] = [];
+  const clockAheadMs = { dep4: 0 };
+  let late: readonly string[] = [];
+  const story = async (street: MemoryStreet) => {
+    // A driver dates its samples by its own gateway's clock.
+    const gateway = street.gateway("dep4");
+    for (const meter of [gateway.generation, gateway.consumption]) {
+      const { sample } = meter;
+      meter.sample = async () => ({ ...(await sample()), takenAtMs: gateway.power.modules.clock.nowMs() });
+    }
+
+    await street.pass(4, ENERGIES);
+    street.hub.partition(["dep1", "dep2", "dep3"], ["dep4"]);
+    if (!hasRealTimeClock) withoutNtp.push("dep4");
+    for (let count = 0; count < restarts; count++) {
+      await street.pass(1, ENERGIES);
+      street.cutPower("dep4");
+      await street.pass(1, ENERGIES);
+      if (!hasRealTimeClock) clockAheadMs.dep4 -= 6_700;
+      await street.clock.advance(300);
+      await street.restart("dep4");
+      await street.pass(4, ENERGIES);
+    }
+
+    street.hub.heal();
+    await street.pass(8, ENERGIES);
+    checkNothingIsLost(street);
+    late = lateOf(street, "dep4").toSorted(byPlace);
+  };
+  await withStreet(story, { withoutNtp, clockAheadMs });
+  return late;
+}
+
+outages(
+  "a gateway that restarts without network and time sends the readings of one with a real-time clock",
+  async () => {
+    const expected = await lateAfterRestarts(1, true);
+    assert.ok(expected.includes("measured 7-7"), expected.join());
+    const late = await lateAfterRestarts(1, false);
+    assert.equal(late.slice(0, expected.length), expected);
+    assert.equal(
+      late.filter((one) => one.startsWith("spanning")),
+      ["spanning 4-5"],
+    );
+  },
+);
+
+outages(
+  "after a second restart, a catch-up reading covers the samples that can no longer be dated",
+  async () => {
+    const late = await lateAfterRestarts(2, false);
+    assert.equal(late.slice(1, 4), ["measured 3-3", "spanning 4-11", "measured 12-12"]);
+  },
 );
 
 outages("covers both intervals around a missed sample with a catch-up reading", () =>

@@ -9,6 +9,7 @@ import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import type { MemberState } from "../../../agent/core/ledger/state/memberState.ts";
 import { readState } from "../../../agent/core/ledger/state/state.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
+import type { KeptReports } from "../../../agent/core/wire/mismatchReports.ts";
 import type { CounterMeter } from "../../support/fakes/counterMeter.ts";
 import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
 import { MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
@@ -177,7 +178,7 @@ faults("that does not answer: missing with the reason, and one catch-up reading 
 });
 
 faults(
-  "of a gateway whose clock is not trusted for a while: nothing is signed, and one catch-up reading when it is",
+  "of a gateway whose clock is not trusted for a while: nothing is signed, and the readings follow when it is",
   async () => {
     const { outcome, last } = await withRegister(async (_meter, street) => {
       street.clock.setTrust("unsynchronised");
@@ -185,10 +186,37 @@ faults(
       street.clock.setTrust("synchronised");
     });
     assert.equal(outcome.reasons, ["silent"]);
-    assert.is(outcome.late.length, 1);
+    assert.ok(outcome.late.includes("measured 100 imbalance"), outcome.late.join());
     assert.is(sumOf(outcome), last - FIRST_WH - firstStated());
   },
 );
+
+faults("that shows export which nothing settles is in the report for the treasurer", async () => {
+  const kept = new Map<string, KeptReports>();
+  const storeOf = (name: string) => ({
+    read: () => kept.get(name) ?? { reports: [], former: [] },
+    keep: async (reports: KeptReports) => void kept.set(name, reports),
+  });
+  const street = new MemoryStreet({
+    gateways: 2,
+    moreModules: (name) => ({ mismatchReportStore: storeOf(name) }),
+  });
+  const reported = () =>
+    storeOf("dep1")
+      .read()
+      .reports.flatMap(({ member, periods }) =>
+        periods.map(({ meter, role, cause, factorPpm, to }) => [member, meter, role, cause, factorPpm, to]),
+      );
+
+  await street.start();
+  street.gateway("dep1").consumption.show(400);
+  await street.pass(8, ENERGIES);
+  const before = reported();
+  street.gateway("dep1").consumption.show(-2_000);
+  await street.pass(8, ENERGIES);
+  await street.stop();
+  assert.equal([before, reported()], [[], [[DEP1, 1, "generation", "scale", 0, null]]]);
+});
 
 /** The street's first interval has no sample at its start, so its energy lies before the first register value. */
 function firstStated(): bigint {

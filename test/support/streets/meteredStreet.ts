@@ -323,7 +323,7 @@ export class MeteredStreet {
     return {
       nowMs: () => unixMs(this.clock.nowMs() + this.#aheadMs),
       monotonicMs: () => this.clock.monotonicMs(),
-      trust: () => "synchronised",
+      trust: () => this.clock.trust(),
       after: (delayMs, callback) => this.clock.after(delayMs, callback),
     };
   }

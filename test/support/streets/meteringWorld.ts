@@ -63,6 +63,8 @@ export type MeteringOverrides = {
   readonly rules?: number;
   /** The role of the second meter. */
   readonly secondRole?: "consumption" | "grid";
+  /** The metering point of a site to which the meters belong. */
+  readonly point?: string;
 };
 
 /** One gateway's metering, and everything it touches. */
@@ -124,7 +126,7 @@ export class MeteringWorld {
         meters: [
           { role: "generation", definition: "scripted", unitId: 1, meter: this.generation },
           { role: secondRole, definition: "scripted", unitId: 2, meter: this.consumption },
-        ],
+        ].map((meter) => ({ ...meter, point: overrides.point })),
         clock,
         readings: ownReadings({
           releases: { own: NEWEST_PROTOCOL_VERSION },

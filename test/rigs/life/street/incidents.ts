@@ -20,6 +20,8 @@ type Scene = {
   readonly wait: () => Promise<void>;
 };
 
+/** A gateway without a trusted clock reads its meters a hundred times in each interval. */
+const UNDATED_PERIOD_MS = INTERVAL_MS / 100;
 /** The first protocol version that takes closing registers. */
 const CLOSING_SINCE = 5;
 const RESTART_MS = 20_000;
@@ -115,7 +117,13 @@ async function wrongClock({ street, household, wait }: Scene, error: ClockError)
   Object.assign(clockError, error);
   await wait();
   Object.assign(clockError, { offsetMs: 0, trust: "synchronised" });
-  if (error.trust === "unsynchronised") return;
+  if (error.trust === "unsynchronised") {
+    // Samples that are dated afterwards are up to half of their period away from the boundaries.
+    const uncertainWh = ratedWh(UNDATED_PERIOD_MS / 2);
+    truth.disturbances.push({ name: "dated later", fromMs, toMs: street.clock.nowMs(), uncertainWh });
+    return;
+  }
+
   const toMs = street.clock.nowMs() + offMs;
   truth.disturbances.push({ name: "wrong time", fromMs: fromMs - offMs, toMs, uncertainWh: ratedWh(offMs) });
   await street.sleep(offMs + INTERVAL_MS);

@@ -63,6 +63,19 @@ for (const [maker, edition] of [
     assert.equal([street.notices("a"), spans], [["METER_HOURLY_COUNTERS"], []]);
   });
 
+quarters(
+  "no samples are kept while the clock is not trusted, and a catch-up reading settles that time",
+  async () => {
+    const { street, settled, net } = await home("aidon");
+    street.clock.setTrust("unsynchronised");
+    await street.pass(6);
+    assert.is(street.home("a").run?.metering.hasUndatedSamples, false);
+    street.clock.setTrust("synchronised");
+    await street.pass(8);
+    assert.is(settled(), net(0, 3));
+  },
+);
+
 quarters("a lost list, a repeated list and a restart delay energy, but lose none", async () => {
   const { street, meter, settled, net } = await home("aidon");
   meter.fault = "loses";

@@ -68,6 +68,7 @@ async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox
     pool.add(signed);
   };
   const onFault = (error: unknown) => void faults.push(error);
+  const metering = { hasUndatedSamples: false, countedBoundary: () => null, counterHistory: () => ({}) };
   const service = new LateReadings({
     context,
     self: self.id,
@@ -75,6 +76,7 @@ async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox
     outbox,
     readingPool: pool,
     readingsOf: () => readings,
+    meteringOf: () => metering,
     clock,
     logger: log,
     onReading,
@@ -91,7 +93,7 @@ async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox
     await ledger.commit(judged.value, commitCertificate(context, entry.height, entry.blockHash));
     await clock.advance(1);
   };
-  return { chain, clock, commit, disk, faults, pool, readings, service, told };
+  return { chain, clock, commit, disk, faults, metering, pool, readings, service, told };
 }
 
 const stated = (steps: number, since: number, advance = 1): SignedReading =>
@@ -117,6 +119,17 @@ test("sends one catch-up reading once an outage is over", async () => {
   assert.equal([...disk.pending.keys()], [], "settled, so it leaves the outbox");
   assert.equal(chain.state.members.get(self.id)?.totals.corrected, { generated: 49n, consumed: 49n });
   assert.equal(pool.late(), []);
+});
+
+test("signs nothing for a gap while samples wait to be dated", async () => {
+  const { commit, metering, service, told } = await world();
+  metering.hasUndatedSamples = true;
+  service.start();
+  await commit([[stated(0, 0)], [], [stated(2, 50)]]);
+  assert.equal(told, []);
+  metering.hasUndatedSamples = false;
+  await commit([[stated(3, 51)]]);
+  assert.is(told.length, 1);
 });
 
 test("does not repeat a settled catch-up reading while it fetches a lost ledger, and covers the next outage as usual", async () => {

@@ -1,46 +1,155 @@
 /** Metering under clocks that are not trusted yet, jump, or are set back. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { INTERVAL_MS, MeteringWorld } from "../../../../support/streets/meteringWorld.ts";
+import { GRID_ADMIN } from "../../../../../agent/core/ledger/state/transaction.ts";
+import { wh } from "../../../../../agent/core/units.ts";
+import { DriverError } from "../../../../../drivers/driverError.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { MeteredStreet } from "../../../../support/streets/meteredStreet.ts";
+import {
+  INTERVAL_MS,
+  type MeteringOverrides,
+  MeteringWorld,
+} from "../../../../support/streets/meteringWorld.ts";
 
 const eventsOf = (world: MeteringWorld, event: string) =>
   world.log.events.filter((logged) => logged.event === event);
 
 const clocks = suite("metering, clocks");
 
-clocks("nothing is stated while the clock is not synchronised, though meters are read", async () => {
-  const world = new MeteringWorld();
-  world.clock.setTrust("unsynchronised");
-  world.service.start();
-  await world.pass(3, 5, 5);
-  assert.equal(world.stated(), []);
-  assert.is(world.generation.sampledAtMs.length, 3);
-  assert.is(eventsOf(world, "reading.withheld").length, 3);
-  world.service.stop();
-});
+/** The error of a clock that nothing has set. It is no whole number of intervals. */
+const UNSET_MS = -3 * INTERVAL_MS - 1_700;
 
-clocks("an interval whose beginning no trusted clock saw is not stated, the next one is", async () => {
-  const world = new MeteringWorld();
-  world.clock.setTrust("unsynchronised");
+/** Starts between two boundaries and meters five intervals. `meanwhile` runs after the second. */
+async function meterFor(
+  isTrusted: boolean,
+  meanwhile: (world: MeteringWorld) => unknown = () => {},
+  overrides: MeteringOverrides = {},
+): Promise<MeteringWorld> {
+  const world = new MeteringWorld(overrides);
+  await world.clock.advance(400);
+  if (!isTrusted) {
+    world.clock.stepWall(UNSET_MS);
+    world.clock.setTrust("unsynchronised");
+  }
   world.service.start();
-  await world.pass(2, 5, 5);
+  for (let count = 1; count <= 5; count++) {
+    await world.pass(1, 10 * count, count);
+    if (count === 2) await meanwhile(world);
+  }
+  return world;
+}
+
+/** Sets the clock to the true time plus `errorMs`, meters two more intervals, and returns the readings. */
+async function setClockAndEnd(world: MeteringWorld, errorMs = 0): Promise<readonly string[]> {
+  world.clock.stepWall(
+    world.firstIndex * INTERVAL_MS + world.clock.monotonicMs() + errorMs - world.clock.nowMs(),
+  );
   world.clock.setTrust("synchronised");
   await world.pass(2, 7, 7);
-  assert.equal(world.stated(), ["7/7"]);
-  assert.equal(world.intervals(), [3]);
+  world.service.stop();
+  assert.equal(world.faults, []);
+  return world.stated().map((word, at) => `${world.intervals()[at]}: ${word}`);
+}
+
+clocks("nothing is signed while the clock is not trusted, and a stop ends the sampling", async () => {
+  const world = await meterFor(false);
+  assert.equal([world.stated(), world.service.hasUndatedSamples], [[], true]);
+  assert.is(eventsOf(world, "reading.withheld").length, 1);
+  world.service.stop();
+  assert.is(world.clock.pendingCount(), 0);
+});
+
+clocks("once it is trusted, the readings are those of a gateway whose clock was always right", async () => {
+  const world = await meterFor(false);
+  const readings = await setClockAndEnd(world);
+  assert.equal(readings, ["1: 20/2", "2: 30/3", "3: 40/4", "4: 50/5", "5: 7/7", "6: 7/7"]);
+  assert.equal(readings, await setClockAndEnd(await meterFor(true)));
+
+  const offsets = world
+    .kept()
+    .map(({ reading: { content } }) => content.kind === "measured" && content.startOffsetMs);
+  assert.equal(
+    offsets.slice(0, 4),
+    [400, 400, 400, 400],
+    "each reading states when its sample was really taken",
+  );
+  assert.is(world.delivered.length, 2, "the others are left to the order of late readings");
+  assert.is(world.service.hasUndatedSamples, false);
+});
+
+const EVENTS: Readonly<Record<string, (world: MeteringWorld) => unknown>> = {
+  "an inverter that falls asleep": ({ generation }) =>
+    Object.assign(generation, { failure: new DriverError("DRIVER_TIMEOUT", { unitId: 1 }), delayMs: 3_000 }),
+  "a meter that loses its port": ({ consumption }) =>
+    Object.assign(consumption, { failure: new DriverError("DRIVER_PORT_GONE", { unitId: 2 }) }),
+  "a meter that is reset": ({ consumption }) => Object.assign(consumption, { registerWh: 0n }),
+};
+
+for (const [name, event] of Object.entries(EVENTS))
+  for (const secondRole of ["consumption", "grid"] as const)
+    clocks(`the same holds for ${name}, in a home with a ${secondRole} meter`, async () => {
+      const readingsIf = async (isTrusted: boolean) =>
+        setClockAndEnd(await meterFor(isTrusted, event, { secondRole }));
+      assert.equal(await readingsIf(false), await readingsIf(true));
+    });
+
+clocks("the samples are not used if a swap was reported among them", async () => {
+  const world = await meterFor(false, ({ service, consumption }) => {
+    consumption.registerWh = 0n;
+    service.beginSwap(1, "new", [wh(0n)]);
+  });
+  assert.equal(await setClockAndEnd(world), ["6: 7/7"]);
+});
+
+clocks("nor if the clock dates them into a time that was signed before the restart", async () => {
+  const earlier = new MeteringWorld();
+  earlier.service.start();
+  await earlier.pass(3, 5, 5);
+  earlier.service.stop();
+
+  const { disk } = earlier;
+  const world = await meterFor(false, undefined, { disk, clock: new FakeClock(earlier.clock.nowMs()) });
+  assert.equal(await setClockAndEnd(world, -2 * INTERVAL_MS), ["-2: 5/5", "-1: 5/5", "4: 7/7"]);
+});
+
+clocks("samples from before a closing of the gap are not taken for a reset", async () => {
+  const street = await new MeteredStreet({ a: ["consumption"] }).start();
+  const { member, log } = street.home("a");
+  await street.pass(2, { a: [1_000] });
+  street.switchOff("a");
+  street.clock.setTrust("unsynchronised");
+  street.switchOn("a");
+  await street.pass(4, { a: [1_000] });
+
+  const meters = [{ serial: "a-1", registers: [wh(1_006_000n)] }];
+  const closing = { kind: "closing", member: member.id, to: street.state.nextInterval - 1, meters };
+  street.submit("a", closing).transaction.signer = GRID_ADMIN;
+  await street.pass(2, { a: [1_000] });
+  assert.is(street.standing("a").consumed, 6_000);
+
+  street.clock.setTrust("synchronised");
+  await street.pass(2, { a: [1_000] });
+  assert.is(street.standing("a").consumed, 10_000);
+  assert.not.ok(log.events.some(({ event }) => event === "meter.doubted"));
+});
+
+clocks("the meters of a site are read only once in an interval, whatever the clock", async () => {
+  const world = await meterFor(false, undefined, { point: "flat" });
+  assert.is(world.consumption.sampledAtMs.length, 5);
   world.service.stop();
 });
 
-clocks("losing trust withholds what ends then, and what begins then", async () => {
+clocks("losing trust withholds only the interval that ends then", async () => {
   const world = new MeteringWorld();
   world.service.start();
   await world.pass(2, 5, 5);
   world.clock.setTrust("unsynchronised");
-  await world.pass(1, 5, 5);
+  await world.pass(2, 6, 6);
   world.clock.setTrust("synchronised");
-  await world.pass(3, 7, 7);
-  assert.equal(world.stated(), ["5/5", "7/7", "7/7"]);
-  assert.equal(world.intervals(), [1, 4, 5]);
+  await world.pass(2, 7, 7);
+  assert.equal(world.stated(), ["5/5", "6/6", "7/7", "7/7"]);
+  assert.equal(world.intervals(), [1, 3, 4, 5]);
   world.service.stop();
 });
 
@@ -70,13 +179,8 @@ clocks("a clock set forward by a year on synchronising states nothing about that
   world.clock.stepWall(YEAR_MS);
   world.clock.setTrust("synchronised");
   await world.pass(4, 7, 7);
-  const [first] = world.intervals();
-  assert.ok(first !== undefined && first > YEAR_MS / INTERVAL_MS);
-  assert.equal(
-    world.stated().filter((word) => word !== "7/7"),
-    [],
-  );
-  assert.ok(world.stated().length >= 2);
+  assert.is(world.intervals()[0], YEAR_MS / INTERVAL_MS);
+  assert.equal(world.stated(), ["5/5", "5/5", "7/7", "7/7", "7/7", "7/7"]);
   world.service.stop();
 });
 

@@ -1,0 +1,148 @@
+/**
+ * Keeps a home's samples while the clock is not trusted, and dates them once it is.
+ *
+ * Nobody knows yet where the interval boundaries are. The meters are therefore read so often that every moment has a
+ * sample within the tolerance of a boundary, and nothing needs to be interpolated. The samples stay in memory, because
+ * only the monotonic clock of this run can date them.
+ *
+ * @source docs/reference/clock.md, "Metering without a trusted clock"
+ */
+import { EXPORT, registerCount } from "../../core/metering/energy.ts";
+import { boundaryToleranceMs } from "../../core/metering/interval.ts";
+import type { SampledMeter } from "../../core/metering/intervalContent.ts";
+import { MAX_PENDING_READINGS } from "../../core/metering/outboxLimits.ts";
+import type { MissingReason } from "../../core/metering/reading.ts";
+import { type IntervalIndex, intervalIndex, unixMs, wh } from "../../core/units.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { ReadMeter } from "./frameKeeper.ts";
+import { type MeteredMeter, maySleep } from "./meterReader.ts";
+
+/** An interval has at most 100 samples of a meter, so these fill the outbox. They take 16 MB for each meter. */
+const MAX_SAMPLES = 100 * MAX_PENDING_READINGS;
+/** The numbers of a sample: its monotonic time, its resolution, its power and two registers. NaN stands for none. */
+const FIELDS = 5;
+
+/** What the meters showed at a boundary, and the time of that boundary on the monotonic clock. */
+export type BoundaryAnswers = {
+  readonly boundary: IntervalIndex;
+  readonly monotonicMs: number;
+  readonly answers: readonly ReadMeter[];
+};
+
+/** The samples of one meter, oldest first. */
+type Series = {
+  readonly metered: MeteredMeter;
+  readonly numbers: Float64Array;
+  count: number;
+  last?: ReadMeter;
+  /** The reason of the meter's last failure, which is given for all boundaries without a sample. */
+  reason: MissingReason;
+  isReading: boolean;
+};
+
+/** The samples of one period without a trusted clock. */
+export class UndatedSamples {
+  /** How often {@link take} must be called. */
+  readonly everyMs: number;
+  readonly #series: readonly Series[];
+  readonly #intervalMs: number;
+  readonly #clock: Clock;
+
+  constructor(meters: readonly MeteredMeter[], intervalMs: number, clock: Clock) {
+    this.everyMs = boundaryToleranceMs(intervalMs);
+    this.#intervalMs = intervalMs;
+    this.#clock = clock;
+    this.#series = meters.map((metered) => ({
+      metered,
+      numbers: new Float64Array(MAX_SAMPLES * FIELDS),
+      count: 0,
+      reason: "meter-timeout",
+      isReading: false,
+    }));
+  }
+
+  /** Reads each meter whose previous read has ended, so that a sleeping inverter delays no other meter. */
+  async take(
+    read: (metered: MeteredMeter, place: number, before?: ReadMeter) => Promise<ReadMeter>,
+  ): Promise<void> {
+    const reads = this.#series.map(async (series, place) => {
+      if (series.isReading) return;
+      series.isReading = true;
+      series.last = await read(series.metered, place, series.last);
+      series.isReading = false;
+
+      if (series.last.kind === "failed") series.reason = series.last.reason;
+      else this.#keep(series, series.last);
+    });
+    await Promise.all(reads);
+  }
+
+  /** Returns the boundaries that have passed since the first sample, according to the clock as it is now. */
+  boundaries(): readonly BoundaryAnswers[] {
+    const offsetMs = this.#clock.nowMs() - this.#clock.monotonicMs();
+    const sampled = this.#series.filter(({ count }) => count > 0);
+    const firstMs = Math.min(...sampled.map((series) => timeOf(series, 0)));
+    const lastMs = Math.max(...sampled.map((series) => timeOf(series, series.count - 1)));
+    const untilMs = Math.min(this.#clock.monotonicMs(), lastMs + this.everyMs);
+
+    const found: BoundaryAnswers[] = [];
+    const first = Math.ceil((firstMs + offsetMs) / this.#intervalMs);
+    for (let boundary = first; boundary * this.#intervalMs - offsetMs <= untilMs; boundary++) {
+      const monotonicMs = boundary * this.#intervalMs - offsetMs;
+      const answers = this.#series.map((series) => this.#sampleAt(series, monotonicMs, offsetMs));
+      found.push({ boundary: intervalIndex(boundary), monotonicMs, answers });
+    }
+    return found;
+  }
+
+  #keep(series: Series, sample: SampledMeter): void {
+    // If the clock was set while the meter was being read, the sample's own time does not show its age.
+    const ageMs = this.#clock.nowMs() - sample.takenAtMs;
+    if (Math.abs(ageMs) > this.everyMs || series.count === MAX_SAMPLES) return;
+
+    const [first, second] = sample.registers;
+    const registers = [first, sample.lacksExport ? undefined : second].map(Number);
+    const atMs = this.#clock.monotonicMs() - ageMs;
+    const numbers = [atMs, sample.resolutionMilliWh, sample.activePowerW ?? Number.NaN, ...registers];
+    series.numbers.set(numbers, series.count * FIELDS);
+    series.count += 1;
+  }
+
+  #sampleAt(series: Series, boundaryMs: number, offsetMs: number): ReadMeter {
+    const { metered, numbers, count, reason } = series;
+    const { role } = metered;
+    const start = nearest(series, boundaryMs) * FIELDS;
+    const [atMs = 0, resolutionMilliWh = 0, powerW = 0, ...counted] = numbers.subarray(start, start + FIELDS);
+    if (count === 0 || Math.abs(atMs - boundaryMs) > this.everyMs)
+      return { kind: "failed", role, reason, raw: [] };
+
+    return {
+      kind: "sampled",
+      role,
+      takenAtMs: unixMs(Math.round(atMs + offsetMs)),
+      registers: counted.slice(0, registerCount(role)).map((value) => wh(BigInt(value || 0))),
+      ...(role === "grid" && Number.isNaN(counted[EXPORT]) && { lacksExport: true }),
+      activePowerW: Number.isNaN(powerW) ? null : powerW,
+      resolutionMilliWh,
+      isYield: maySleep(metered),
+      frames: [],
+      raw: [],
+    };
+  }
+}
+
+function timeOf({ numbers }: Series, sample: number): number {
+  return numbers[sample * FIELDS] ?? 0;
+}
+
+/** Finds the sample that is closest to a moment, by bisection. */
+function nearest(series: Series, atMs: number): number {
+  let low = 0;
+  let high = series.count - 1;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (atMs - timeOf(series, middle) > timeOf(series, middle + 1) - atMs) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
