@@ -60,18 +60,17 @@ export function signedBy(regulator: Identity, policies: readonly Policy[]): Prom
   return Promise.all(policies.map((policy) => signPolicy(regulator, policy)));
 }
 
-/** Also accepts the values of `--supplier-paid-by`. */
+/** The question has no default, because the answer decides what can be billed. It also accepts the values of `--supplier-paid-by`. */
 async function askSharing(terminal: Terminal): Promise<TariffRequest> {
   const choices = SHARING_CHOICES.map((choice) => `  ${choice.padEnd(13)} ${SHARING_TEXTS[choice]}\n`);
   terminal.error(wrapped(choices.join(""), terminal.columns));
-  const { text } = await terminal.ask(
-    "Do the homes share one contract (joint), or are they registered? [unregistered] ",
-    "shown",
-  );
-  const answer = text.trim().toLowerCase().replace(/^the /, "") || "unregistered";
-  const sharing = SHARING_CHOICES.find((one) => one.startsWith(answer));
+  const { text } = await terminal.ask("Are the homes joint, registered or unregistered? ", "shown");
+
+  const answer = text.trim().toLowerCase().replace(/^the /, "");
+  const isMeant = (choice: string) => answer !== "" && choice.startsWith(answer);
+  const sharing = SHARING_CHOICES.find(isMeant);
   if (sharing !== undefined) return { sharing };
-  const supplierPaidBy = SUPPLIER_PAYERS.find((one) => one.startsWith(answer));
+  const supplierPaidBy = SUPPLIER_PAYERS.find(isMeant);
   if (supplierPaidBy !== undefined) return { supplierPaidBy };
   throw usageError(
     `invalid answer ${JSON.stringify(text)}`,

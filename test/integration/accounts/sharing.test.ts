@@ -92,6 +92,30 @@ test("each day is billed, held or refused by the answer that it had", () =>
     }),
   ));
 
+test("a joint street bills the supplier's energy of the time before its answer, also if it arrives later", () =>
+  withTreasurer(
+    async ({ ok, bills, billed }) => {
+      const words = `2 --from ${day(1)} --to ${day(4)}`;
+      await ok(`books decide --all --from ${day(1)} --to ${day(4)} --accept --yes`);
+      const [bill] = await bills(words);
+
+      // No home generates, so dep2 has bought all its energy at 0.32.
+      const hours = Array.from({ length: 72 }, (_, hour) => hourAt(day(1)) + hour);
+      const usedWh = hours.reduce((sum, hour) => sum + billed.flows.get(`dep2 ${hour}`)![1], 0);
+      assert.ok(
+        Math.abs(bill!.figures.totalCents - usedWh * 0.032) <= 1,
+        `${bill?.figures.totalCents} for ${usedWh} Wh`,
+      );
+    },
+    {
+      ...PLAN,
+      until: day(4),
+      solarPeakW: 0,
+      transactions: answered([3, "joint"]),
+      outages: [{ name: "dep2", from: `${day(2)} 06:00`, to: `${day(3)} 06:00` }],
+    },
+  ));
+
 test("the first bills after a community open without its charges, and the ledger follows them", () =>
   withTreasurer(
     async ({ bills, pay, owed, ok, billed, directory }) => {

@@ -7,12 +7,13 @@
 
 import { type Difference, finalLines } from "../../../core/ledger/reports/difference.ts";
 import { changeOf, type LineKind, type StatementLine } from "../../../core/ledger/reports/statementLine.ts";
-import { supplierPayerUnder } from "../../../core/ledger/state/policyInForce.ts";
 import { isMemberSigner } from "../../../core/ledger/state/transaction.ts";
 import { type PublishedSeries, seriesEnd } from "../../../core/market/priceSeries.ts";
 import { policiesOver } from "../../../core/market/runOn.ts";
+import { isCommunity, type SharingChoice } from "../../../core/membership/sharing.ts";
 import type { PriceName } from "../../../core/membership/tariff.ts";
 import { oldestOpen } from "../../../core/metering/coverage.ts";
+import { DAY_MS } from "../../../core/units.ts";
 import { readBlocks } from "../../ledger/reader/blocks.ts";
 import { stateBefore } from "../../ledger/reader/states.ts";
 import type { SharingPeriod } from "../../prices/sharingPeriods.ts";
@@ -22,7 +23,9 @@ import {
   asPeriod,
   blocksIn,
   chargeFor,
+  homesPaySupplier,
   type LedgerSearch,
+  nextAnswer,
   type Prices,
   partAt,
   pricesIn,
@@ -30,6 +33,9 @@ import {
 
 type Line = StatementLine & Partial<Pick<Difference, "cause">>;
 type Figures = Pick<Finding, "cause" | "stake" | "proposed">;
+
+/** Energy that is booked later than this after its time is a doubt of its own, `long-gap`. */
+const LATE_MS = 35 * DAY_MS;
 
 const PRICE_OF_LINE: Partial<Record<LineKind, PriceName>> = {
   bought: "trade",
@@ -51,7 +57,7 @@ export async function findMissingPrices(search: LedgerSearch): Promise<void> {
     );
     const known = new Map<number, Prices | null>();
     await findInLines(search, without(span, inForce), (line) => {
-      if (line.price !== null || line.amount !== 0n) return null;
+      if (line.price !== null || line.amount !== 0n || line.direct !== undefined) return null;
       if (!known.has(line.interval)) known.set(line.interval, pricesIn(search, line.interval));
       return unpriced(search, line, known.get(line.interval) ?? null);
     });
@@ -79,7 +85,8 @@ export async function findMissingMarketPrices(search: LedgerSearch): Promise<voi
     // The true prices are not known, so the whole value of the energy is at stake.
     await findInLines(search, missing, (line) => {
       const name = PRICE_OF_LINE[line.kind];
-      return name && terms[name] ? { cause: "no-market-prices", stake: changeOf(line), proposed: 0n } : null;
+      if (!name || !terms[name] || line.direct !== undefined) return null;
+      return { cause: "no-market-prices", stake: changeOf(line), proposed: 0n };
     });
   }
 }
@@ -89,34 +96,44 @@ export async function findMissingAnswers(
   search: LedgerSearch,
   answers: readonly SharingPeriod[],
 ): Promise<void> {
-  for (const [at, period] of answers.entries()) {
-    if (period.sharing !== null) continue;
-    const scheduled = search.policies.find(({ from, tariff }) => from >= period.to && tariff);
-    const isJoint = answers[at + 1]
-      ? answers[at + 1]?.sharing === "joint"
-      : scheduled?.tariff?.supplierPaidBy === "street";
+  const lateIntervals = Math.ceil(LATE_MS / search.ledger.context.genesis.intervalMs);
 
-    await findInLines(search, overlapsOf([period], search.held), (line) => {
-      const stake = changeOf(line);
-      if (PRICE_OF_LINE[line.kind] !== "trade" || line.price === null) return null;
-      return { cause: "no-answer", stake, proposed: isJoint ? 0n : stake };
-    });
+  for (const period of answers.filter(({ sharing }) => sharing === null)) {
+    const answer = nextAnswer(search, period.to);
+    const booked = overlapsOf([{ from: period.from, to: period.to + lateIntervals }], search.held);
+    const figuresOf = (line: Line) => (isWithin(period, line.interval) ? unanswered(line, answer) : null);
+    await findInLines(search, booked, figuresOf, "booked");
   }
 }
 
-/** Adds a finding for each line with energy in some times, unless `figuresOf` returns null. */
+/** The ledger has charged the trades, but not the supplier's energy. A joint street owes both, and a community neither. */
+function unanswered(line: Line, answer: SharingChoice | null): Figures | null {
+  const { kind, price, direct } = line;
+  const cause = "no-answer";
+  if (direct !== undefined)
+    return isCommunity(answer) ? null : { cause, stake: direct, proposed: answer === "joint" ? -direct : 0n };
+
+  if (PRICE_OF_LINE[kind] !== "trade" || price === null) return null;
+  return { cause, stake: changeOf(line), proposed: answer === "joint" ? 0n : changeOf(line) };
+}
+
+/**
+ * Adds a finding for each line with energy in some times, unless `figuresOf` returns null.
+ *
+ * @param by whether the energy has flowed in those times, or was booked in them
+ */
 async function findInLines(
   search: LedgerSearch,
   times: readonly Span[],
   figuresOf: (line: Line) => Figures | null,
+  by: "interval" | "booked" = "interval",
 ): Promise<void> {
   for (const time of times)
     for await (const block of blocksIn(search, time))
       for (const owner of search.owners)
         for (const line of finalLines(block, owner.keys)) {
           const wh = line.received - line.given;
-          const figures =
-            wh !== 0n && isWithin(time, line.interval) && line.direct === undefined ? figuresOf(line) : null;
+          const figures = wh !== 0n && isWithin(time, line[by]) ? figuresOf(line) : null;
           if (figures === null) continue;
 
           const { interval: from, booked } = line;
@@ -131,13 +148,12 @@ export function isSale({ kind, received, given, cause }: Line): boolean {
 }
 
 /** Returns what a line would have cost at the next prices, or null if it would have been on no bill. */
-function unpriced({ ledger }: LedgerSearch, line: Line, prices: Prices | null): Figures | null {
+function unpriced(search: LedgerSearch, line: Line, prices: Prices | null): Figures | null {
   if (prices === null) return { cause: "no-prices", stake: null, proposed: null };
 
   const sold = isSale(line);
   const name = PRICE_OF_LINE[line.kind] ?? (sold ? "supplierBuys" : "supplierSells");
-  if (name !== "trade" && supplierPayerUnder(ledger.context.genesis, ledger.head, prices.policy) === "homes")
-    return null;
+  if (name !== "trade" && homesPaySupplier(search, prices.policy)) return null;
 
   const price = prices[name] + (line.kind === "bought" ? prices.policy.fee : 0n);
   const stake = chargeFor(sold ? line.given - line.received : line.received - line.given, price, sold);

@@ -67,10 +67,13 @@ function byRule({ proposedCents }: Doubt, rule: Decision["always"]): Outcome {
 }
 
 /** A small amount is credited if it favours the household, and is otherwise charged only to take back a credit. */
-function bySize({ settings }: Part, { cause, stake }: Finding): Outcome {
+function bySize({ settings }: Part, { cause, stake, proposed }: Finding): Outcome {
   const threshold = microCoinsOf(THRESHOLDS[settings.currency ?? ""] ?? "1");
   if (stake === null || stake >= threshold || stake <= -threshold) return null;
-  return { cents: centsOf(takesBack(cause) ? stake : least(stake, 0n), settings), decidedBy: "threshold" };
+
+  // The stake of a missing answer includes the supplier's energy, which no bill has charged.
+  const amount = cause === "no-answer" ? (proposed ?? 0n) : stake;
+  return { cents: centsOf(takesBack(cause) ? amount : least(amount, 0n), settings), decidedBy: "threshold" };
 }
 
 function ruleKey({ account, cause }: Readonly<Record<"account" | "cause", string>>): string {

@@ -4,12 +4,14 @@ import type { Doubt, DoubtCause } from "../../../api/printed/doubts.ts";
 import { conversionsOf, converted } from "../../../config/policy/datedSettings.ts";
 import type { FinalBlock } from "../../../core/ledger/reports/difference.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { supplierPayerUnder } from "../../../core/ledger/state/policyInForce.ts";
 import { sortedByStart, stepAt } from "../../../core/market/policy.ts";
 import { policiesOver } from "../../../core/market/runOn.ts";
 import { costOf, worthOf } from "../../../core/market/settle.ts";
 import { HOUSE } from "../../../core/market/siteAccount.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import type { Policy, PriceStep } from "../../../core/membership/policy.ts";
+import { choiceOf, type SharingChoice } from "../../../core/membership/sharing.ts";
 import { DAY_MS, intervalIndex, pricePerKwh } from "../../../core/units.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { heightReaching, readBlocks } from "../../ledger/reader/blocks.ts";
@@ -191,6 +193,19 @@ export function policyIn({ policies, ledger }: LedgerSearch, interval: number): 
   const at = intervalIndex(interval);
   const deployed = policies.map((policy) => ({ policy }));
   return policiesOver(deployed, at, at, ledger.context.genesis.intervalMs, ledger.head.series).at(-1);
+}
+
+/** Returns the street's first answer about sharing that starts at an interval or later. It may be a scheduled one. */
+export function nextAnswer({ policies }: LedgerSearch, interval: number): SharingChoice | null {
+  const inOrder = sortedByStart(policies.map((policy) => ({ policy })));
+  return choiceOf(inOrder.find(({ from, tariff }) => from >= interval && choiceOf(tariff) !== null)?.tariff);
+}
+
+/** The ledger assumes separate contracts while a street has not answered, but its next answer covers that time. */
+export function homesPaySupplier(search: LedgerSearch, policy: Policy | undefined): boolean {
+  const { context, head } = search.ledger;
+  if (policy === undefined || supplierPayerUnder(context.genesis, head, policy) !== "homes") return false;
+  return (choiceOf(policy.tariff) ?? nextAnswer(search, policy.from)) !== "joint";
 }
 
 /** Returns the prices of an interval. One without prices gets the next ones that were set, at the same time of the week. */

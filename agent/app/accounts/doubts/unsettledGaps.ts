@@ -7,7 +7,6 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { totalOf } from "../../../base/totalOf.ts";
-import { supplierPayerUnder } from "../../../core/ledger/state/policyInForce.ts";
 import type { MeterRole } from "../../../core/membership/meterRoles.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
 import { type Part, without } from "../bills/runParts.ts";
@@ -16,6 +15,7 @@ import type { Run } from "../site/tally.ts";
 import { addFinding, type Finding, merged, overlapsOf, type Span } from "./findings.ts";
 import {
   asPeriod,
+  homesPaySupplier,
   inCurrencyOf,
   type LedgerSearch,
   meterNames,
@@ -141,8 +141,7 @@ async function findSettledSince(
 }
 
 export function isPaidToOwnSupplier(search: LedgerSearch, { from }: Span): boolean {
-  const { context, head } = search.ledger;
-  return supplierPayerUnder(context.genesis, head, policyIn(search, from) ?? null) === "homes";
+  return homesPaySupplier(search, policyIn(search, from));
 }
 
 /**

@@ -34,7 +34,7 @@ export const EXAMPLES: readonly Example[] = [
   ["edso street find", "List the gateways on this network that are waiting to join a street."],
   ["edso street confirm oak-2 K7QM-2X9F --street oak-road", "Confirm a neighbour by its setup code."],
   [
-    "edso street create --street oak-road --admin-key ./grid-admin.sealed --currency EUR --supplier-sells 0.32 --supplier-buys 0.08",
+    "edso street create --street oak-road --admin-key ./grid-admin.sealed --currency EUR --supplier-sells 0.32 --supplier-buys 0.08 --sharing joint",
     "Create the street with the confirmed neighbours and its first prices.",
   ],
   ["edso street invite oak-5 --admin-key ./grid-admin.sealed", "Invite a home on another network."],
@@ -83,7 +83,7 @@ export const EXAMPLES: readonly Example[] = [
   ["edso reset --data /var/lib/edso", "Prepare a gateway for another household."],
   ["edso tariff show", "Show the current and the scheduled prices."],
   [
-    "edso tariff set --currency EUR --supplier-sells 0.32 --supplier-buys 0.08 --admin-key ./street.key",
+    "edso tariff set --currency EUR --supplier-sells 0.32 --supplier-buys 0.08 --sharing joint --admin-key ./street.key",
     "Set a street's first prices. Neighbours trade halfway between the two.",
   ],
   [

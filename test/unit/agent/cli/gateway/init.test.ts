@@ -386,7 +386,8 @@ admin("signs the prices of its options, asks about sharing, and warns without pr
     );
     const answered = (name: string, answer: string, ...options: string[]) =>
       create(name, [...prices, ...options], { isTerminal: true, answers: [answer] });
-    assert.match((await answered("usual", "")).out, /sharing +not registered yet.*credit limit +none/s);
+    assert.match((await answered("open", "")).error, "answer joint, registered or unregistered");
+    assert.match((await answered("usual", "un")).out, /sharing +not registered yet.*credit limit +none/s);
     const registered = await answered("registered", "reg", "--network-charge", "4ct");
     assert.match(registered.out, /sharing +registered community.*network charge +0\.04 EUR/s);
     assert.match((await answered("wrong", "maybe")).error, "answer joint, registered or unregistered");

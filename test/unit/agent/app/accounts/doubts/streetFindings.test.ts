@@ -590,6 +590,42 @@ withStreet(
   },
 );
 
+const OWN_SUPPLIERS = { supplierSells: 320_000n, supplierBuys: 80_000n, paidBy: "homes" };
+
+/** Returns a day without trades on which oak buys from the supplier, and elm feeds in as much. */
+const unanswered = (wh) => ({
+  residuals: [supplied(OAK, wh, { amount: 0n }), supplied(ELM, wh, { kind: "fed-in", amount: 0n })],
+  supplier: OWN_SUPPLIERS,
+});
+
+withStreet(
+  "the supplier's energy waits for an answer, and a joint contract bills it despite a price change in between",
+  { blocks: [unanswered(50_000n), {}, {}], policy: UNANSWERED },
+  async ({ run, change }) => {
+    assert.equal((await run(1, 2)).doubts, ["0001 no-answer 50000 0", "0002 no-answer 50000 0"]);
+
+    const answered = (policy) => {
+      const policies = [UNANSWERED, { ...UNANSWERED, version: 2, from: day(4) }, { ...policy, version: 3 }];
+      change({ head: { policies: policies.map((one) => ({ policy: one })) } });
+      return run(1, 2);
+    };
+    assert.equal((await answered(policyFrom(5))).doubts, [
+      "0001 no-answer 50000 1600",
+      "0002 no-answer 50000 -400",
+    ]);
+    assert.equal((await answered({ ...REGISTERED, from: day(5) })).doubts, []);
+  },
+);
+
+withStreet(
+  "a small purchase from the supplier is not credited for lack of an answer",
+  { blocks: [unanswered(1_000n)], policy: UNANSWERED },
+  async ({ run }) => {
+    const { doubts, bills } = await run(1, 2);
+    assert.equal([doubts, bills.filter(({ figures }) => figures.totalCents !== 0)], [[], []]);
+  },
+);
+
 const dated = {
   publisher: ASH,
   zone: null,
