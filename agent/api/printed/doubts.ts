@@ -15,6 +15,7 @@ export const DOUBT_CAUSES = [
   "unreadable-reports",
   "unsettled-gap",
   "settled-gap",
+  "missing-counter",
   "between-households",
   "long-gap",
   "missing-blocks",

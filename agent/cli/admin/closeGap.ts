@@ -49,7 +49,7 @@ export function openGapLines({ members, hasGaps }: StreetInfo, member: MemberId)
   if (gaps.length === 0) return ["open gaps  none"];
   return [
     `open gaps  ${openGapsText(gaps)}`,
-    "           Removing a meter leaves this energy unsettled. Submit `edso admin close-gap` first.",
+    "           A removed meter's energy can only be estimated. Submit `edso admin close-gap` first.",
   ];
 }
 

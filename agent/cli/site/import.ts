@@ -258,7 +258,7 @@ function summaryOf(
     !hasMain &&
       "warning: no metering point has the kind main, so the sub-meters are not reconciled with a main meter",
     all.includes("different meter") &&
-      "warning: unsettled energy of a removed meter is never billed; use `edso meter swap` to avoid losing it",
+      "warning: unsettled energy of a removed meter can only be estimated; use `edso meter swap` to bill it exactly",
     ...unsettled.map(
       ({ name, gaps }) => `warning: for ${name} ${openGapsText(gaps)}; submit \`edso admin close-gap\` first`,
     ),

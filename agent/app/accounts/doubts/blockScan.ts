@@ -8,6 +8,7 @@ import type { BoundaryRegisters } from "../../../core/metering/boundaryRegisters
 import { oldestOpen } from "../../../core/metering/coverage.ts";
 import { laterInterval } from "../../../core/metering/interval.ts";
 import { latePeriodOf } from "../../../core/site/tenancy.ts";
+import { readBlocks } from "../../ledger/reader/blocks.ts";
 import type { LedgerStates } from "../../ledger/reader/states.ts";
 import { type LateEntry, type LimitedEnergy, lateEntriesIn, limitedEnergyIn } from "../lateEntries.ts";
 import { addRun, type Run } from "../site/tally.ts";
@@ -15,6 +16,7 @@ import type { Household } from "../street/households.ts";
 import { openingState, type StreetAccounts } from "../street/streetAccounts.ts";
 import { overlapsOf, type Span } from "./findings.ts";
 import type { Owner } from "./ledgerSearch.ts";
+import { type CatchUp, lastsForADay, type SettledIn } from "./missingCounters.ts";
 import type { SettledRuns } from "./unsettledGaps.ts";
 
 export type BlockScan = {
@@ -26,6 +28,8 @@ export type BlockScan = {
   last: Pick<LedgerState, "height" | "nextInterval">;
   readonly byKey: ReadonlyMap<MemberId, SettledRuns>;
   readonly limited: LimitedEnergy[];
+  /** The late readings of a day or more. */
+  readonly catchUps: (CatchUp & { readonly member: MemberId })[];
   /** The late energy of more than 35 days. */
   readonly longGaps: LateEntry[];
   /** The late energy that this gateway cannot settle finally. */
@@ -38,7 +42,7 @@ const NO_ENERGY = { consumed: 0n, generated: 0n, amount: 0n };
 export async function openScan({ ledger, households }: StreetAccounts, from: number): Promise<BlockScan> {
   const first = await openingState(ledger, from);
   const byKey = settledRuns(ledger, ownersOf(households), first);
-  const found = { limited: [], longGaps: [], unchecked: [] };
+  const found = { limited: [], catchUps: [], longGaps: [], unchecked: [] };
   return { from: first.nextInterval, opening: first.members, last: first, byKey, ...found };
 }
 
@@ -49,10 +53,26 @@ export function addToScan(scan: BlockScan, block: FinalBlock, intervalMs: number
 
   addRuns(scan.byKey, block);
   scan.limited.push(...limitedEnergyIn(block));
-  scan.longGaps.push(
-    ...lateEntriesIn(block).filter(({ outage }) => outage.from < oldestOpen(outage.to, intervalMs)),
-  );
+  for (const entry of lateEntriesIn(block)) {
+    const { correction, outage } = entry;
+    const late = { ...outage, member: correction.member, since: correction.basis?.since };
+    if (late.start.length > 0 && lastsForADay(late, intervalMs)) scan.catchUps.push(late);
+    if (outage.from < oldestOpen(outage.to, intervalMs)) scan.longGaps.push(entry);
+  }
   scan.unchecked.push(...(block.final?.unchecked ?? []).map((span) => ({ ...span, booked })));
+}
+
+/** Reads a household's earlier runs from the blocks, with the meters that it had then. */
+export function settledInBlocks({ ledger }: StreetAccounts, owner: Owner): SettledIn {
+  return async ({ from, to }) => {
+    const first = await openingState(ledger, from);
+    const byKey = settledRuns({ ...ledger, head: first }, [owner], first);
+    for await (const { block } of readBlocks(ledger.source, first.height + 1, ledger.head.height)) {
+      if (block.header.from > to) break;
+      addRuns(byKey, block);
+    }
+    return byKey.values().next().value ?? { roles: [], runs: [] };
+  };
 }
 
 export function ownersOf(households: readonly Household[]): readonly Owner[] {

@@ -20,7 +20,15 @@ import { siteLateExcess } from "../lateExcess.ts";
 import { type LateShare, lateShares } from "../site/balances.ts";
 import type { DailySummary } from "../site/dailySummary.ts";
 import type { OpenAccounts } from "../site/openAccounts.ts";
-import { ALL_TIME, daysIn, eventsOf, type SiteAccounts, staysIn, summariesIn } from "../site/siteAccounts.ts";
+import {
+  ALL_TIME,
+  daysIn,
+  eventsOf,
+  hasOwnSupplier,
+  type SiteAccounts,
+  staysIn,
+  summariesIn,
+} from "../site/siteAccounts.ts";
 import { type Run, sumOf, type Tally } from "../site/tally.ts";
 import { findMissingMarketPrices, findMissingPrices } from "./doubtfulPrices.ts";
 import { addFinding, type Finding, type Findings, isWithin, merged } from "./findings.ts";
@@ -38,6 +46,7 @@ import {
 } from "./ledgerSearch.ts";
 import { findLimitedEnergy } from "./limitedEnergy.ts";
 import { findMiscountedEnergy } from "./miscountedEnergy.ts";
+import { findMissingCounters, lastsForADay, type SettledIn } from "./missingCounters.ts";
 import { firstMovedOnSite, withMovedTimes } from "./movedTimes.ts";
 import { findUnsettledGaps } from "./unsettledGaps.ts";
 
@@ -51,7 +60,12 @@ const OF_LEDGER_PRICES: readonly DoubtCause[] = [
   "no-market-prices",
 ];
 /** The amounts of these causes are the price of their energy. */
-const OF_ENERGY: readonly DoubtCause[] = ["above-rating", "export-above-rating", "unsettled-gap"];
+const OF_ENERGY: readonly DoubtCause[] = [
+  "above-rating",
+  "export-above-rating",
+  "unsettled-gap",
+  "missing-counter",
+];
 
 export async function siteFindings(site: Site, source: SearchedSource, run: SearchedRun): Promise<Findings> {
   const firstMoved = firstMovedOnSite.bind(null, site.siteAccounts, source);
@@ -161,17 +175,33 @@ async function findGaps(search: LedgerSearch, siteAccounts: SiteAccounts): Promi
   for (const summary of summariesIn(siteAccounts, ALL_TIME))
     for (const [point, tally] of Object.entries(summary.tallies()) as [MemberId, Tally][])
       runs.get(point)?.push(...tally.runs);
-  for (const late of eventsOf(siteAccounts, "late"))
-    if (late.start.length > 0) runs.get(late.point)?.push(late);
+  const lates = eventsOf(siteAccounts, "late").filter(({ start }) => start.length > 0);
+  for (const late of lates) runs.get(late.point)?.push(late);
 
   // The ledger gives up a gap within 35 days of its end, so the run for an earlier period has found the older ones.
   const since = oldestOpen(asPeriod(merged(search.scopes)[0] ?? ALL_TIME).from, genesis.intervalMs) - 1;
+  const catchUps = lates.filter((late) => late.to > since && lastsForADay(late, genesis.intervalMs));
   for (const [point, own] of runs) {
     const owner = ownerOf(search, point);
     const roles = points.get(point)?.meters.map(({ role }) => role) ?? [];
     const expectedTo = state.members.has(point) ? 0 : retirementOf(siteAccounts, point, own);
-    if (owner) await findUnsettledGaps(search, { owner, roles, runs: own, expectedTo }, since);
+    if (owner === undefined) continue;
+
+    const settled = { owner, roles, runs: own, expectedTo };
+    await findUnsettledGaps(search, settled, since);
+    for (const late of catchUps)
+      if (late.point === point && !hasOwnSupplier(siteAccounts, point, late.from))
+        await findMissingCounters(search, settled, late, settledInSummaries(siteAccounts, point));
   }
+}
+
+function settledInSummaries(siteAccounts: SiteAccounts, point: MemberId): SettledIn {
+  return async (time) => {
+    const listing = eventsOf(siteAccounts, "listing").findLast(({ at }) => at < time.to);
+    const meters = listing?.points.find(({ name }) => meteringPointIdOf(name) === point)?.meters ?? [];
+    const runs = daysIn(siteAccounts, asPeriod(time)).flatMap((day) => day.tallies()[point]?.runs ?? []);
+    return { roles: meters.map(({ role }) => role), runs };
+  };
 }
 
 /** Returns the interval from which a point was no longer listed. */

@@ -11,7 +11,7 @@ import { billedBlocks } from "../street/billedBlocks.ts";
 import type { StreetAccounts } from "../street/streetAccounts.ts";
 import { findBeforeCommunity } from "./beforeCommunity.ts";
 import { findEnergyBetweenHouseholds } from "./betweenHouseholds.ts";
-import { addToScan, type BlockScan, openScan, ownersOf } from "./blockScan.ts";
+import { addToScan, type BlockScan, openScan, ownersOf, settledInBlocks } from "./blockScan.ts";
 import { findMissingAnswers, findMissingMarketPrices, findMissingPrices } from "./doubtfulPrices.ts";
 import { addFinding, type Finding, type Findings, isWithin, overlapsOf, UNKNOWN_SIZE } from "./findings.ts";
 import {
@@ -25,6 +25,7 @@ import {
 } from "./ledgerSearch.ts";
 import { findLimitedEnergy } from "./limitedEnergy.ts";
 import { findMiscountedEnergy } from "./miscountedEnergy.ts";
+import { findMissingCounters } from "./missingCounters.ts";
 import { findUnsettledGaps, unsettledGaps } from "./unsettledGaps.ts";
 
 export async function streetFindings(
@@ -70,6 +71,10 @@ async function findInBlocks(
   for (const limited of scan.limited) findLimitedEnergy(search, limited);
   await findLateEnergy(search, scan, blocks.since);
   for (const one of settled) await findUnsettledGaps(search, one, 0);
+  for (const late of scan.catchUps) {
+    const own = scan.byKey.get(late.member);
+    if (own) await findMissingCounters(search, own, late, settledInBlocks(street, own.owner));
+  }
   await findEnergyBetweenHouseholds(street, search, scan);
 }
 

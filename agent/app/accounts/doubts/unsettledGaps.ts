@@ -144,30 +144,51 @@ export function isPaidToOwnSupplier(search: LedgerSearch, { from }: Span): boole
   return homesPaySupplier(search, policyIn(search, from));
 }
 
+/** Lists the counters of some meters in the order of a run. The sign is 1 for import, -1 for export, and 0 if it is not billed. */
+export function countersOf(roles: readonly MeterRole[]): readonly { role: MeterRole; sign: bigint }[] {
+  // A grid meter already shows the effect of the home's other meters.
+  const other = roles.includes("grid") ? 0n : 1n;
+  return roles.flatMap((role) =>
+    (role === "grid" ? [1n, -1n] : [role === "consumption" ? other : -other]).map((sign) => ({ role, sign })),
+  );
+}
+
+/** Returns a counter's mean advance in a time of this length, or null if no run shows it. */
+export function usualAdvance(
+  { roles, runs }: Pick<SettledRuns, "roles" | "runs">,
+  at: number,
+  time: Span,
+): bigint | null {
+  const known = runs.filter((run) => hasRisen(roles, run));
+  const length = totalOf(known, ({ from, to }) => BigInt(to - from));
+  if (length === 0n) return null;
+  return (totalOf(known, (run) => advanceOf(run, at)) * BigInt(time.to - time.from)) / length;
+}
+
 /**
  * Returns a gap's import less its export. The counters give it unless one has fallen or jumped, as at a reset. Otherwise
  * it is estimated from the mean of the settled time.
  */
-function netImportIn({ roles, runs }: SettledRuns, gap: Gap): bigint | null {
-  // A grid meter already shows the effect of the home's other meters.
-  const other = roles.includes("grid") ? 0n : 1n;
-  const signs = roles.flatMap((role) =>
-    role === "grid" ? [1n, -1n] : role === "consumption" ? other : -other,
+function netImportIn(settled: SettledRuns, gap: Gap): bigint | null {
+  const counters = countersOf(settled.roles).flatMap(({ sign }, at) =>
+    sign === 0n ? [] : { sign, counted: advanceOf(gap, at), usual: usualAdvance(settled, at, gap) },
   );
-  const counters = [...signs.entries()].filter(([, sign]) => sign !== 0n);
-  const advanceOf = ({ start, end }: Gap, at: number) => (end[at] ?? 0n) - (start[at] ?? 0n);
-  const hasRisen = (one: Gap) =>
-    [one.start, one.end].every(({ length }) => length > 0 && length === signs.length) &&
-    counters.every(([at]) => advanceOf(one, at) >= 0n);
 
-  const known = runs.filter(hasRisen);
-  const length = totalOf(known, ({ from, to }) => BigInt(to - from));
-  const usualOf = (at: number) =>
-    (totalOf(known, (run) => advanceOf(run, at)) * BigInt(gap.to - gap.from)) / length;
+  const hasJumped = counters.some(({ counted, usual }) => usual !== null && counted > JUMP_FACTOR * usual);
+  if (hasRisen(settled.roles, gap) && !hasJumped)
+    return totalOf(counters, ({ sign, counted }) => sign * counted);
+  if (counters.every(({ usual }) => usual === null)) return null;
+  return totalOf(counters, ({ sign, usual }) => sign * (usual ?? 0n));
+}
 
-  const isCounted =
-    hasRisen(gap) &&
-    (length === 0n || counters.every(([at]) => advanceOf(gap, at) <= JUMP_FACTOR * usualOf(at)));
-  if (!isCounted && length === 0n) return null;
-  return totalOf(counters, ([at, sign]) => sign * (isCounted ? advanceOf(gap, at) : usualOf(at)));
+function hasRisen(roles: readonly MeterRole[], run: Gap): boolean {
+  const counters = countersOf(roles);
+  return (
+    [run.start, run.end].every(({ length }) => length > 0 && length === counters.length) &&
+    counters.every(({ sign }, at) => sign === 0n || advanceOf(run, at) >= 0n)
+  );
+}
+
+function advanceOf({ start, end }: Gap, at: number): bigint {
+  return (end[at] ?? 0n) - (start[at] ?? 0n);
 }

@@ -52,6 +52,8 @@ export type LateEvent = LatePeriod &
     readonly place: number;
     /** The part that the point delivered. Missing in the summaries of earlier releases. */
     readonly sold?: Sum;
+    /** Set if a generator was already unread before the gap. Missing in the summaries of earlier releases. */
+    readonly since?: IntervalIndex;
   };
 
 /** From interval `at` on, a metering point has its own supplier, or no longer has one. */
@@ -138,14 +140,16 @@ export class DailySummaryBuilder {
     }));
     const transactions = isIn(this.#period, header.to) ? body.transactions : [];
     for (const { place, reading, correction } of [...late, ...closingsIn(transactions)]) {
-      const { member: point, against, amount } = correction;
+      const { member: point, against, amount, basis } = correction;
+      const period = latePeriodOf(reading, correction);
       this.#events.push({
         kind: "late",
         height,
         place,
         point,
         against,
-        ...latePeriodOf(reading, correction),
+        ...period,
+        ...(basis && basis.since < period.from && { since: basis.since }),
         sold: soldPartOf(correction),
       });
       addTo(this.#passed, point, -amount);

@@ -44,7 +44,7 @@ export const de: typeof en = {
     oldTitle: "1. Alten Zähler ablesen",
     old: (register) => `Endstand (kWh ${register})`,
     dead: "Der alte Zähler lässt sich nicht mehr ablesen",
-    deadText: "Es gilt der letzte bekannte Stand. Was der Zähler danach gezählt hat, wird nicht abgerechnet.",
+    deadText: "Es gilt der letzte bekannte Stand. Die Energie danach wird für die Rechnung geschätzt.",
     oldMissing: "Geben Sie den Endstand des alten Zählers ein oder kreuzen Sie an, dass er sich nicht mehr ablesen lässt.",
     invalid: "Geben Sie jeden Stand in kWh ohne Tausenderpunkte ein, etwa 5246,64.",
     newTitle: "2. Neuen Zähler anschließen",

@@ -41,7 +41,7 @@ export const en = {
     oldTitle: "1. Read the old meter",
     old: (register: string) => `Closing reading (kWh ${register})`,
     dead: "The old meter can no longer be read",
-    deadText: "The last known reading is used. What the meter counted after that reading is not settled.",
+    deadText: "The last known reading is used. Your treasurer gets an estimate of the energy after it.",
     oldMissing: "Enter the old meter’s closing reading, or tick that it can no longer be read.",
     invalid: "Enter each reading in kWh without thousands separators, such as 5246.64.",
     newTitle: "2. Connect the new meter",

@@ -6,6 +6,7 @@ import { meteringPointIdOf } from "../../../../../../agent/core/membership/meter
 import {
   at,
   days,
+  lateEnergy,
   move,
   prunedLedger,
   seriesOf,
@@ -87,6 +88,22 @@ test("excluded energy and a gap that was given up hold the bill of the flat's te
     "0001 unsettled-gap 7000 null",
     "0002 implausible 50000 0",
   ]);
+});
+
+test("a flat's dead meter is estimated, but not a meter that is replaced within a day or that stands still", async () => {
+  const doubts = (from, nextWh, more) => {
+    const before = [{ from: at(1), to: from, start: [0n], end: [BigInt(from - at(1)) * 500n] }];
+    const after = [{ ...days(4), start: [nextWh], end: [nextWh + 12_000n] }];
+    const late = lateEnergy(3, 0, 0, { from, start: before[0].end, end: before[0].end });
+    const used = [{ "flat-1": flat(0, before) }, {}, {}, { "flat-1": flat(0, after) }];
+    return doubtsOf(used, { events: [late], ...more });
+  };
+  const fixed = { settings: { basis: "registers", price: "0.45" } };
+
+  // The flat uses 500 Wh in each hour.
+  assert.equal(await doubts(at(2), 0n, fixed), ["0001 missing-counter 24000 1080"]);
+  assert.equal(await doubts(at(2), 12_000n), []);
+  assert.equal(await doubts(at(3, 1), 0n), []);
 });
 
 test("a fixed price leaves no metering difference to credit, and prices energy above the rating", async () => {

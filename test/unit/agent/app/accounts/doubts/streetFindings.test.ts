@@ -311,6 +311,63 @@ for (const side of ["before", "after"])
     },
   );
 
+/** Returns a day on which oak's meters are settled for the days `[from, to)`. Each meter has its kWh at both ends. */
+function read(from, to, ...meters) {
+  const late = lateReading(days(from, to), correction(OAK, 0n));
+  late.signed.reading.content.meters = meters.map((ends, meter) => {
+    const [start, end] = ends.map((kWh) => [BigInt(kWh) * 1_000n]);
+    return { meter, resolutionMilliWh: 1, start, end };
+  });
+  return late;
+}
+
+/** Returns a street in which oak has meters with these roles, and the late readings of the days 1 to 8 arrive on day 9. */
+function withMeters(roles, ...late) {
+  const [oak, ...others] = CONTEXT.genesis.members;
+  const meters = roles.map((role, at) => ({
+    serial: `${at}`,
+    role,
+    fuel: role === "generation" ? "solar" : null,
+  }));
+  const genesis = { ...CONTEXT.genesis, members: [{ ...oak, body: { ...oak.body, meters } }, ...others] };
+  const blocks = [USUAL, {}, {}, { late: late.slice(0, 1) }, {}, {}, {}, {}, { late: late.slice(1) }, USUAL];
+  return { blocks, context: { ...CONTEXT, genesis } };
+}
+
+const NEVER_READ_KWH = 2 ** 30;
+const HOME = ["consumption"];
+const HEAT_PUMP = ["consumption", "consumption"];
+const SOLAR = ["consumption", "generation"];
+const sinceDay4 = (late) => ({
+  ...late,
+  correction: { ...late.correction, basis: { ...NO_LIMIT, since: day(4) } },
+});
+const NO_LIMIT = limited({}).adjustments[0].basis;
+
+// The home uses 10 kWh a day, its heat pump 20, and its roof generates 25. Days 4 to 7 have no readings.
+// biome-ignore format: a row a case
+for (const [what, doubts, roles, ...late] of [
+  ["a dead meter", ["0001 missing-counter 39000 1248"], HOME, read(1, 4, [100, 130]), read(8, 9, [1, 11]), read(4, 8, [130, 131])],
+  ["a replaced meter with a closing reading", [], HOME, read(1, 4, [100, 130]), read(8, 9, [1, 11]), read(4, 8, [130, 160])],
+  ["an empty home", [], HOME, read(1, 4, [100, 130]), read(8, 9, [130, 140]), read(4, 8, [130, 130])],
+  ["a removed meter", ["0001 missing-counter 80000 2560"], HEAT_PUMP, read(1, 4, [500, 560], [100, 130]), read(8, 9, [170, 180]), read(4, 8, [130, 170])],
+  ["meters in another order", [], HEAT_PUMP, read(1, 4, [500, 560], [100, 130]), read(8, 9, [170, 180], [640, 660]), read(4, 8, [130, 170], [560, 640])],
+  ["an added meter", [], HOME, read(1, 4, [100, 130]), read(8, 9, [170, 180], [0, 25]), read(4, 8, [130, 170], [0, 0])],
+  ["a forgotten generator", ["0001 missing-counter 100000 -800"], SOLAR, read(1, 4, [100, 130], [500, 575]), read(8, 9, [170, 180], [NEVER_READ_KWH, NEVER_READ_KWH]), read(4, 8, [130, 170], [NEVER_READ_KWH, NEVER_READ_KWH])],
+  ["a dead generation meter", ["0001 missing-counter 100000 -800"], SOLAR, read(1, 4, [100, 130], [500, 575]), read(8, 9, [170, 180], [0, 25]), read(4, 7, [130, 160], [575, 575]), sinceDay4(read(7, 8, [160, 170], [575, 575]))],
+])
+  withStreet(`a catch-up reading ${doubts.length > 0 ? "lacks the" : "has all"} energy of ${what}`, withMeters(roles, ...late), async ({ run, decide }) => {
+    // The first bill is issued while the gap is open, so the next one answers for all of it.
+    const members = new Map([[OAK, { ...OPEN_GAP, coverage: { gaps: [{ from: day(4), to: day(5), before: {} }] } }]]);
+    const whileOpen = { blocks: withMeters(roles, ...late).blocks.slice(0, 5), head: { members } };
+    await (await run(1, 6, {}, whileOpen)).commit();
+
+    assert.equal((await run(6, 10)).doubts, doubts);
+    if (doubts.length > 0) await decide(6, 10, "accept");
+    await (await run(6, 10)).commit();
+    assert.equal((await run(10, 11)).doubts, []);
+  });
+
 withStreet(
   "a gap that is settled after the period is not doubted",
   { blocks: [...AROUND_GAP, counted(2, 3, 1_000n, 11_000n)] },
