@@ -28,6 +28,8 @@ const adjustment = z.object({
   outages: z.array(z.string()).optional(),
   /** Absent up to release 0.4.0, where an adjustment was the only way to apply a change within a bill's period. */
   isAdditional: z.literal(true).optional(),
+  /** Absent up to release 0.5.0, where an adjustment was the only way to correct a reported meter. */
+  decidesNoDoubt: z.literal(true).optional(),
 });
 
 export type Adjustment = Readonly<z.infer<typeof adjustment>>;

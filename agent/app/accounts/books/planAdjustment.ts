@@ -64,6 +64,7 @@ export async function planAdjustment(
     forBill,
     days,
     isAdditional: true as const,
+    decidesNoDoubt: true as const,
     tax: await taxOf(days?.from ?? (bill ? firstSuppliedDay(bill) : date), bill),
   };
   const recipient = (await readBankDetails(dataDirectory))[account];

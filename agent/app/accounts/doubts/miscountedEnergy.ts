@@ -13,7 +13,15 @@ import { type MismatchPeriod, PPM, periodKey } from "../../../core/metering/mism
 import { firstOfDate } from "../../../input/calendar.ts";
 import { type Part, without } from "../bills/runParts.ts";
 import { limitedEnergyIn } from "../lateEntries.ts";
-import { addFinding, type Finding, isWithin, type MeterTime, type Span, UNKNOWN_SIZE } from "./findings.ts";
+import {
+  addFinding,
+  type Finding,
+  isWithin,
+  type MeterTime,
+  overlapsOf,
+  type Span,
+  UNKNOWN_SIZE,
+} from "./findings.ts";
 import {
   asPeriod,
   blocksIn,
@@ -95,9 +103,9 @@ async function findInPeriods(
 
     for (const span of spans)
       for (const { part, meter, ...open } of await unstatedTimes(search, owner, cause, span, names, isExport))
-        for (const time of without(asPeriod(open), adjustedTimes(search, part)))
+        for (const { time, figures } of byAdjustments(search, part, open))
           for (const finding of await findingsOf(search, owner, period, { ...time, meter }, part))
-            addFinding(search.findings, part, finding);
+            addFinding(search.findings, part, { ...finding, ...figures });
 
     // On a site, the main meter shows such energy as a metering difference.
     if (period.point !== null || cause === "uncounted") continue;
@@ -122,12 +130,19 @@ function directionOf({ cause, role }: MismatchPeriod): boolean | undefined {
   return cause === "scale" && role !== "grid" ? role === "generation" : undefined;
 }
 
-/** An adjustment for some days has already corrected them, as earlier releases advised. */
-function adjustedTimes({ source: { adjustments, time, genesis } }: LedgerSearch, { account }: Part) {
-  const intervalOf = (day: string) => firstOfDate(time, day, genesis.intervalMs);
-  return adjustments.flatMap(({ days, ...one }) =>
-    days && one.account === account ? { from: intervalOf(days.from), to: intervalOf(days.to) } : [],
+/** Divides a time by the adjustments that may have corrected the meter already. Their days wait, with no change proposed. */
+function byAdjustments({ source }: LedgerSearch, { account }: Part, open: Span) {
+  const intervalOf = (day: string) => firstOfDate(source.time, day, source.genesis.intervalMs);
+  const adjusted = source.adjustments.flatMap(({ days, decidesNoDoubt, ...one }) =>
+    days && !decidesNoDoubt && one.account === account
+      ? { from: intervalOf(days.from), to: intervalOf(days.to) }
+      : [],
   );
+
+  return [
+    ...without(asPeriod(open), adjusted).map((time) => ({ time, figures: {} })),
+    ...overlapsOf([open], adjusted).map((time) => ({ time, figures: { stake: null, proposed: 0n } })),
+  ];
 }
 
 async function findingsOf(

@@ -44,7 +44,14 @@ test("an adjustment is stored under the next number, for a bill after the newest
       const tax = { kind: "adjustment", day: "2027-06-20", rates: { usual: 20, sold: 7 } };
       assert.equal(
         (await readAdjustments(accounting.dataDirectory)).at(-1),
-        adjustmentOf(number, -420, { afterBill, date: tax.day, text: "Café", tax, isAdditional: true }),
+        adjustmentOf(number, -420, {
+          afterBill,
+          date: tax.day,
+          text: "Café",
+          tax,
+          isAdditional: true,
+          decidesNoDoubt: true,
+        }),
       );
       assert.equal(accounting.committed, [{ kind: "adjustment", number, undoes: undefined }]);
     });

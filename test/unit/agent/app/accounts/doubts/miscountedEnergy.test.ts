@@ -1,10 +1,12 @@
 /** The bills around a reported meter. The supplier sells at 0.32 and buys at 0.08, and neighbours trade at 0.20. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
+import { planAdjustment } from "../../../../../../agent/app/accounts/books/planAdjustment.ts";
 import { planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
 import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
 import { periodsToReport } from "../../../../../../agent/core/metering/mismatchPeriods.ts";
 import { DAY_MS } from "../../../../../../agent/core/units.ts";
+import { adjustmentOf } from "../../../../../support/accounts/inventedAccounting.ts";
 import {
   correction,
   day,
@@ -14,6 +16,7 @@ import {
   lateReading,
   OAK,
   supplied,
+  writeFiles,
 } from "../../../../../support/accounts/inventedStreet.ts";
 import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
 import { euroPolicy } from "../../../../../support/ledger/testTariff.ts";
@@ -60,13 +63,14 @@ function reportOf(counter, factor, sinceDay = 1) {
 }
 
 /** Accepts all proposals, and returns the causes that waited and the total of each bill. */
-function billed(blocks, mismatches = [], earlier = []) {
+function billed(blocks, mismatches = [], earlier = [], prepare = async () => {}) {
   return withTemporaryDirectory(async (directory) => {
     const periods = periodsToReport(mismatches, earlier, { nowMs: day(3) * DAY_MS, intervalMs: DAY_MS });
     await keepMismatches(directory, [[OAK, ...periods]]);
     const open = async () =>
       streetAccounting(await inventedStreet(directory, { blocks, head: { policies: [{ policy }] } }));
     const order = { period: days(1, 3), corrects: false };
+    await prepare(await open());
 
     const { doubts } = (await (await open()).planBills(order)).preview;
     if (doubts.length > 0)
@@ -104,6 +108,29 @@ test("a neighbour is credited only for what it needed, and a small amount needs 
 test("a wrong import counter does not change the feed-in", async () => {
   const { cents } = await billed(dayWith({ imported: 40, exported: 50 }), [reportOf("importWh", 4)]);
   assert.equal(cents, [10 * 32 - 50 * 8]);
+});
+
+const FIRST_DAY = { from: "2027-01-01", to: "2027-01-02" };
+
+test("an adjustment for another reason leaves the doubt and its proposal", async () => {
+  const request = { account: "0001", amount: -1_200_000n, text: "Price", isSale: false, days: FIRST_DAY };
+  const adjust = async (accounting) => (await planAdjustment(accounting, request)).commit();
+  assert.equal(await billed(dayWith({ imported: 40 }), [reportOf("importWh", 4)], [], adjust), {
+    waits: ["0001 scale"],
+    cents: [10 * 32 - 120],
+  });
+});
+
+test("a meter that an adjustment of release 0.5.0 has corrected waits, and is not credited twice", async () => {
+  const adjustments = [
+    adjustmentOf(1, -30 * 32, { date: "2027-01-03", days: FIRST_DAY, isAdditional: true }),
+  ];
+  const store = ({ dataDirectory }) =>
+    writeFiles(dataDirectory, { "accounts/adjustments.json": { adjustments } });
+  assert.equal(await billed(dayWith({ imported: 40 }), [reportOf("importWh", 4)], [], store), {
+    waits: ["0001 scale"],
+    cents: [10 * 32],
+  });
 });
 
 test("a counter that is reported after the other one was billed gets its own doubt", () =>
