@@ -74,7 +74,7 @@ export const HEALTH = {
   POWER_LOW: { what: "the board's supply voltage is too low, which corrupts bus traffic and damages SD cards", next: "use the power supply that the board's manufacturer recommends, with a short cable" },
   POLICY_ENDED: { what: "The street's latest policy has expired.", next: SET_PRICES },
   POLICY_ENDING: { what: "The street's latest policy expires within two weeks.", next: SET_PRICES },
-  PRICES_NOT_SET: { what: "The street has no prices, so energy is metered but not charged.", next: SET_PRICES },
+  PRICES_NOT_SET: { what: "The street has no prices, so energy is billed later, at the next prices.", next: SET_PRICES },
   NEIGHBOURS_UNKNOWN: { what: "This restored gateway knows no neighbour, and is waiting for any that have joined since its backup.", next: "switch the neighbours' gateways on, and give this one its former network address if they do not appear; only if no other home or witness has joined, confirm that under Backup or with `edso recover alone`" },
   NEIGHBOURS_AWAITED: { what: "This restored gateway knows of later blocks, and is waiting for a neighbour that holds them.", next: "switch the neighbours' gateways on, and give this one its former network address if they do not appear; only if all of them are lost for good, recover the street (docs/guides/recovery.md)" },
   NEIGHBOURS_WITNESS_AWAITED: { what: "This restored gateway waits until every witness has answered, and until a missing block shows that the old gateway is off.", next: "switch the witnesses on and the old gateway off, and wait up to two intervals; if a witness is lost too, see docs/guides/recovery.md#after-restoring-a-backup" },

@@ -71,7 +71,7 @@ groups:
         for: 30m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} is in a street without prices, so energy is not charged"
+          summary: "{{ $labels.instance }} is in a street without prices, so its bills wait"
           runbook: "edso tariff set; edso codes PRICES_NOT_SET"
       - alert: EdsoNeighbourFault
         expr: edso_neighbour_faults > 0

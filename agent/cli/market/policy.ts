@@ -40,7 +40,7 @@ export function accountsCommand(dependencies: BaseDependencies): Command {
 function policiesText(view: PoliciesView, choice: Choice): string {
   const shown = view.policies.filter((policy) => isChosen(policy, view, choice));
   if (shown.length === 0)
-    return `no policy ${choice.kind === "all" ? "is deployed" : "is in force"}, so energy is not charged\n`;
+    return `no policy ${choice.kind === "all" ? "is deployed" : "is in force"}, so energy is billed later, at the next prices\n`;
   return shown.map((policy) => policyText(policy, view)).join("\n");
 }
 

@@ -148,7 +148,7 @@ async function createSite(flags: Flags, dependencies: MeterDependencies): Promis
   };
   const genesis = await newGenesis(body, admin, randomBytes(DIRECTORY_KEY_BYTES));
   await finish(plan, encodeValidatedGenesis(genesis, dependencies), dependencies, [
-    `created site ${flags.name}, ${body.mode}, ${prices.length === 0 ? "WITHOUT PRICES: nothing will be charged" : `with the prices from ${flags.policy ?? "the options"}`}`,
+    `created site ${flags.name}, ${body.mode}, ${prices.length === 0 ? "WITHOUT PRICES: bills wait until you set them" : `with the prices from ${flags.policy ?? "the options"}`}`,
     ...(first?.shown ?? []),
     "next:",
     `  1. ${secondCopyStep(flags.secondCopy)}`,
@@ -242,7 +242,7 @@ function pricesIn(
       fix: `remove ${file.sharing === undefined ? "supplierPaidBy" : "sharing"} from the file`,
     });
   const late = compiled.every(({ from }) => from > firstInterval)
-    ? [`nothing will be charged before ${file.from}`]
+    ? [`energy before ${file.from} is billed only after a decision`]
     : [];
   for (const warning of [...warnings, ...late]) terminal.error(`warning: ${warning}\n`);
   return compiled.map(({ tariff, ...policy }) =>

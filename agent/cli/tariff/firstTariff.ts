@@ -24,7 +24,7 @@ export type FirstTariff = TariffPlan & { readonly request: TariffRequest; readon
 
 /** The warning of a setup command that was given no prices. */
 export const NO_PRICES =
-  "warning: no prices were given, so energy is metered but not charged; once the gateway runs, set them with `edso tariff set`";
+  "warning: no prices were given, so energy is billed later, at the first prices; once the gateway runs, set them with `edso tariff set`";
 
 const SHARING_TEXTS: Readonly<Record<SharingChoice, string>> = {
   joint: "the homes share one grid connection and one supplier contract",

@@ -44,7 +44,9 @@ async function show(flags: Flags, dependencies: BaseDependencies): Promise<void>
   const nameOf = (id: string) => members.find(({ address }) => address === id)?.name ?? id;
   const shown: ShownTariffView = { ...view, terms: terms.map((one) => termsView(one, view, now)) };
   const lines = [
-    now === undefined ? `${view.street} has no prices now, so energy is not charged.` : nowLine(view, now),
+    now === undefined
+      ? `${view.street} has no prices now, so energy is billed later, at the next prices.`
+      : nowLine(view, now),
     ...terms.flatMap((one) => {
       const { version, from } = one.policy;
       const state = version === now?.policyVersion ? "in force since" : "scheduled from";

@@ -52,7 +52,7 @@ export function adviceOn(street: Street, problem: Problem): string {
     case "too-large":
       return `Its totals are too large to store. ${remedy}`;
     case "no-policy":
-      return `It has no prices, so its energy is metered but not charged. ${remedy}`;
+      return `It has no prices, so its energy is billed later, at the next prices. ${remedy}`;
     case "policy-ended":
       return `Its policy has ended, and no other has begun. ${remedy}`;
     case "lagging":

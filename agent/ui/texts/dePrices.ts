@@ -150,7 +150,7 @@ export const dePrices: typeof enPrices = {
     dated: "Börsenpreis, ersatzweise",
     days: ["Mo", "Di", "Mi", "Do", "Fr", "Sa", "So"],
     none: "Diese Gemeinschaft hat keine Preise",
-    noneText: "Strom wird gemessen und geteilt, aber alle Beträge sind null, bis Sie Preise festlegen.",
+    noneText: "Strom wird gemessen und geteilt, und er wird abgerechnet, sobald Sie Preise festlegen.",
     noneNew: "Die Gemeinschaft startet ohne Preise",
     set: "Preise festlegen",
   },

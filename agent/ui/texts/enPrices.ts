@@ -139,7 +139,7 @@ export const enPrices = {
     dated: "Market price, or else",
     days: ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"],
     none: "This street has no prices",
-    noneText: "Energy is measured and shared, but every amount is zero until you set prices.",
+    noneText: "Energy is measured and shared, and is billed once you set prices.",
     noneNew: "The street will have no prices",
     set: "Set prices",
   },

@@ -70,7 +70,7 @@ test("a street gets the same bills, payments, moves and prices", () =>
     const first = await either(`admin revoke dep5 ${SIGN}`, { kind: "move-out", account: "0005" });
     assert.not.match(first, /tolerates|"before"/);
     const movedOut = await either(`admin revoke dep4 ${SIGN}`, { kind: "move-out", account: "0004" });
-    assert.match(movedOut, isCli ? "leaves this energy unsettled" : '"hasOpenGaps":true');
+    assert.match(movedOut, isCli ? "can only be estimated" : '"hasOpenGaps":true');
     assert.match(movedOut, isCli ? /falls\s+from\s+1\s+\(4\s+voters\)\s+to\s+0/ : '"before":1,"after":0');
     await user.nextBlock();
     return { bills, csv };

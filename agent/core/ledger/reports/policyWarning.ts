@@ -12,11 +12,11 @@ import { DAY_MS, type IntervalIndex } from "../../units.ts";
 export const AFTER_END_TEXTS: Readonly<Record<AfterEnd, string>> = {
   repeat: "its last tariff repeats",
   "last-price": "its last prices continue to apply",
-  free: "all energy is free and cannot be charged later",
+  free: "no prices apply, and the bills wait for a decision",
 };
 
 /** Says that a street has never had a policy. */
-export const NO_PRICES_TEXT = "The street has no prices, so energy is metered but not charged.";
+export const NO_PRICES_TEXT = "The street has no prices, so energy is billed later, at the next prices.";
 
 /** Long enough to agree on new prices and obtain both signatures. */
 const WARNING_DAYS = 14;
@@ -45,7 +45,7 @@ export function policyWarning(
   if (first === undefined) return { code: "PRICES_NOT_SET", says: NO_PRICES_TEXT };
   if (daysUntil(first.from) > 1) {
     const starts = `Policy ${first.version} starts in ${daysText(daysUntil(first.from))}`;
-    return { code: "PRICES_NOT_SET", says: `${starts}. Until then, energy is metered but not charged.` };
+    return { code: "PRICES_NOT_SET", says: `${starts}. Earlier energy is billed later, at those prices.` };
   }
   const last = inOrder.find(
     (policy, index) =>

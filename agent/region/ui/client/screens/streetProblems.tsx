@@ -47,7 +47,7 @@ export function problemFact(street: Street, problem: Problem): string {
     case "too-large":
       return facts.noTotals;
     case "no-policy":
-      return facts.notCharged;
+      return facts.billsWait;
     case "policy-ended":
       return facts.noSuccessor;
     case "lagging":

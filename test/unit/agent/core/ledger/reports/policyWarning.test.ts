@@ -31,7 +31,7 @@ test("says what follows under the street's rules", () => {
     warned(27 * DAY)?.says,
     "Policy 2 ends in 3 days. Until the next policy starts, its last tariff repeats.",
   );
-  assert.match(warned(27 * DAY, 2)?.says ?? "", "all energy is free");
+  assert.match(warned(27 * DAY, 2)?.says ?? "", "no prices apply");
 });
 
 const at = (day: number, ...policies: readonly Policy[]) =>
@@ -57,7 +57,7 @@ test("the end of a weekly policy is reported only if it changes something", () =
   const flat = until(20, euroPolicy()) as ReturnType<typeof euroPolicy>;
   const week = flat.tariff.week.flatMap((entry) => [entry, { ...entry, minute: 360 }]);
   assert.equal([at(19, flat), at(21, flat)], [null, null]);
-  assert.match(at(19, { ...flat, afterEnd: "free" })?.says ?? "", "all energy is free");
+  assert.match(at(19, { ...flat, afterEnd: "free" })?.says ?? "", "no prices apply");
   const endingWith = (offsets: typeof flat.tariff.offsets) =>
     at(19, { ...flat, tariff: { ...flat.tariff, week, offsets } })?.says ?? "";
   assert.match(endingWith(flat.tariff.offsets.slice(0, 1)), "no longer follow clock changes");
