@@ -5,11 +5,12 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import { houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
-import { hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
+import { HOUR_MS, hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { withTreasurer } from "../../support/accounts/billedTreasurer.ts";
 import { hledgerBalances } from "../../support/accounts/hledger.ts";
 import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 import { keepMismatches } from "../../support/storage/keptMismatches.ts";
+import { enrolmentOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("doubtful bills");
 const SETTINGS = `issuer: Test Street Association
@@ -114,6 +115,41 @@ test("a street's doubtful bills wait despite --yes, and any gateway accepts the 
       `${((decided[0]?.figures.dueCents ?? 0) / 100).toFixed(2)} EUR`,
     );
   }, PLAN));
+
+test("a dead meter's energy is proposed after its replacement, and homes that used nothing have no doubt", () => {
+  const first = hourAt("2026-01-20");
+  const steady = Array.from({ length: 24 }, (_, hour) => [`dep2 ${first + hour}`, [0, 500]]);
+  const plan = { from: "2026-01-20", until: "2026-01-21", planted: Object.fromEntries(steady) };
+
+  return withTreasurer(async ({ ok, use, jumpTo, billed }) => {
+    const { consumption, agent } = billed.street.gateway("dep2");
+    const lastWh = Number((await consumption.sample()).activeEnergyImport);
+    const oldSerial = enrolmentOf("dep2").body.meters[1]!.serial;
+    consumption.fail("DRIVER_TIMEOUT");
+    await use("2026-01-23", {});
+
+    consumption.fail(null);
+    consumption.set(0n);
+    const swap = {
+      role: "consumption",
+      oldSerial,
+      newSerial: "new",
+      oldEndWh: [lastWh],
+      newStartWh: [0],
+    } as const;
+    assert.is((await agent.governance.swapMeter(swap)).kind, "accept");
+    for (let block = 0; block < 5; block += 1) await billed.nextBlock();
+    await jumpTo("2026-01-24");
+
+    // The home has used 500 Wh in each hour, and no meter has counted that for more than two days.
+    const { doubts = [] }: BillsView = JSON.parse(
+      await ok("bill --all --from 2026-01-20 --to 2026-01-24 --draft --json"),
+    );
+    const hours = (doubts[0]!.toMs - doubts[0]!.fromMs) / HOUR_MS;
+    assert.ok(hours > 48 && hours < 56, `${hours}`);
+    assert.equal(rowsOf({ doubts } as BillsView), [["0002", "missing-counter", hours * 500, hours * 16]]);
+  }, plan);
+});
 
 test("a site's bill waits for a wrong meter, and the ledger's balance follows the decision", () =>
   withBilledHouse(async ({ directory, past, until, ok, code, balance }) => {
