@@ -8,8 +8,10 @@ export function copyFaults({ state }: OwnCopyView): readonly FoundFault[] {
   switch (state) {
     case "held":
     case "alone":
-    case "no-code":
       return [];
+    // The day leaves time for the setup, which shows the code at its end.
+    case "no-code":
+      return [fault("BACKUP_NO_CODE", "warning", { afterMs: DAY_MS })];
     case "newer":
       return [fault("BACKUP_COPY_NEWER", "warning")];
     case "waiting":

@@ -99,8 +99,8 @@ export class OwnCopy {
   }
 
   #state(isHeld: boolean): OwnCopyView["state"] {
-    if (!this.#hasCode) return "no-code";
     if (this.holders.ranked().length === 0) return "alone";
+    if (!this.#hasCode) return "no-code";
     if (this.#newer !== null) return "newer";
     return this.#problem ?? (isHeld ? "held" : "waiting");
   }

@@ -14,7 +14,7 @@ export type Copies = CopiesApi & { readonly secondCopy?: () => SecondCopyState |
 
 /** A gateway that persists nothing has no backup, and holds none. */
 const NO_COPIES: CopiesApi = {
-  own: () => ({ schema: "edso.own-copy/1", state: "no-code", copy: null, holders: [] }),
+  own: () => ({ schema: "edso.own-copy/1", state: "alone", copy: null, holders: [] }),
   copyNow: async () => NO_COPIES.own(),
   homes: async () => ({ schema: "edso.copied-homes/1", homes: [] }),
   find: async () => null,

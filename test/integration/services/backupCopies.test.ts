@@ -1,8 +1,10 @@
 /** Three neighbours hold each gateway's current backup, and an owner notices a holder that does not. */
 import { randomBytes } from "node:crypto";
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { keepBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
+import { BACKUP_CODE_FILE, keepBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
 import { deleteAccountsFiles } from "../../../agent/config/stored/formerAccountsFiles.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { hashOf } from "../../../agent/core/hash.ts";
@@ -309,18 +311,23 @@ test("neighbours that know no copies are passed over, and are asked less and les
 
 test("a gateway warns once no neighbour has held its current copy for a day, until one does", () =>
   withCopies({}, async (street) => {
+    // An update from release 0.5.0 leaves a gateway without a backup code.
+    const { directory } = street.card("dep2");
+    await rm(join(directory, BACKUP_CODE_FILE));
     const pass = street.copies.relay;
     street.copies.relay = async () => null;
     await street.write("dep1", ARCHIVE, "archive");
     await street.pass(1);
     await street.skip(21);
-    assert.equal(await street.faults("dep1"), []);
+    const faults = () => Promise.all(["dep1", "dep2"].map((name) => street.faults(name)));
+    assert.equal(await faults(), [[], []]);
     await street.skip(2);
-    assert.equal(await street.faults("dep1"), ["BACKUP_NOT_HELD warning"]);
+    assert.equal(await faults(), [["BACKUP_NOT_HELD warning"], ["BACKUP_NO_CODE warning"]]);
 
     street.copies.relay = pass;
-    await street.api("dep1").copyNow();
-    assert.equal(await street.faults("dep1"), []);
+    await keepBackupCode(directory, NEXT_CODE);
+    for (const name of ["dep1", "dep2"]) await street.api(name).copyNow();
+    assert.equal(await faults(), [[], []]);
   }));
 
 test.run();

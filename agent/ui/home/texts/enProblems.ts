@@ -105,7 +105,7 @@ export const enProblems: ProblemTexts = {
   pricesEnding: { title: "Your street’s prices expire soon", means: "They end within two weeks. After that, bills wait for new prices.", action: PRICES },
   priceService: { title: "Market prices cannot be fetched", means: "The price service gives no usable answer. Your gateway keeps trying.", action: INTERNET },
   marketPrices: { title: "Market prices have not been published", means: "Your street’s weekly prices apply wherever market prices are missing.", action: ADMIN },
-  noBackupCode: { title: "The building has no second copy", means: "The gateway cannot encrypt a copy, because it has no backup code.", action: "Create a code under Backup, and write it down." },
+  noBackupCode: { title: "Your gateway does not back itself up", means: "It cannot encrypt a copy, because it has no backup code.", action: "Create a code under Backup, and write it down." },
   noWitness: { title: "The building has no witness yet", means: "If the SD card fails, everything since your last backup is lost.", action: "Ask your installer to add the witness." },
   stickMissing: { title: "The USB stick is missing", means: "The building’s second copy is not being updated. New bills need a backup until it is.", action: "Plug the stick into the gateway. A new one needs FAT32 or exFAT." },
   stickFull: { title: "The USB stick is full", means: "It keeps its earlier copy, but receives nothing new. New bills need a backup until it does.", action: "Delete other files from the stick, or plug in a larger one." },
