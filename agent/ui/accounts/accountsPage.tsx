@@ -52,19 +52,21 @@ function AccountsPage(): VNode {
     [isSignedIn()],
   );
   if (!isSignedIn()) return <SignInPage guide={isCommunity ? "community" : "month"} />;
-  const other = latestAccounts.value?.otherTreasurer;
-  return other ? <OtherTreasurer name={other} /> : <Screens kind={latestAccounts.value?.kind ?? kind} />;
+  const accounts = latestAccounts.value;
+  if (accounts?.otherTreasurer || accounts?.lacksTreasurer)
+    return <OtherTreasurer name={accounts.otherTreasurer} />;
+  return <Screens kind={accounts?.kind ?? kind} />;
 }
 
-/** A street has one set of accounts, so the other gateways offer none. */
-function OtherTreasurer({ name }: { readonly name: string }): VNode {
+/** A street has one set of accounts, so the other gateways offer none. `name` is null if it has no treasurer. */
+function OtherTreasurer({ name }: { readonly name: string | null }): VNode {
   const actions = useMemo(() => new ScreenActions(), []);
   useLayoutEffect(() => () => actions.stop(), [actions]);
   useTitle(t.roles.street);
   return (
     <Frame area="accounts" class="accounts" guide="month">
       <Head title={t.roles.street} />
-      <p class="notice">{t.otherTreasurer.text(isolateName(name))}</p>
+      <p class="notice">{name === null ? t.otherTreasurer.none : t.otherTreasurer.text(isolateName(name))}</p>
       <Actions.Provider value={actions}>
         <FormerAccounts />
       </Actions.Provider>

@@ -29,7 +29,7 @@ import {
   mailServerRequest,
   rowsRequest,
 } from "./accountsRequests.ts";
-import { accountsState, assertNoOtherTreasurer, existingAccount } from "./accountsState.ts";
+import { accountsState, assertTreasurer, existingAccount } from "./accountsState.ts";
 import type { AccountsState, Download, Review } from "./accountsViews.ts";
 import { Changes } from "./changes.ts";
 import { prepareDownload } from "./downloads.ts";
@@ -59,8 +59,8 @@ export function accountsRoutes(given: AccountsHost, base: string): Hono {
   app.get("/jobs/:id", async (context) => context.json(await jobs.view(context.req.param("id"))));
   app.get("/files/:id", (context) => attachment(context, jobs.files.get(context.req.param("id"))));
   serveJobs(app, host, jobs, sources);
-  serveMailServer(app, host, jobs);
-  serveTenantCode(app, host, jobs);
+  serveMailServer(app, asTreasurersHost(host), jobs);
+  serveTenantCode(app, asTreasurersHost(host), jobs);
   app.notFound((context) => refuse(context, 404, "PAGE_NO_SUCH_ROUTE"));
   return app.onError((error) => Promise.reject(error));
 }
@@ -78,7 +78,7 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
         context.json(await jobs.start((report, id) => work(asked, report, id))),
       ),
     );
-  const read = detailsReader(host);
+  const read = asTreasurersHost(host).take;
   const stateOf = stateReader(host, changes);
   serve("/state", z.object({}), (_, report) => stateOf(report));
   serve("/review", changeRequest, async (change, report): Promise<Review> => {
@@ -100,7 +100,7 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
   serve("/findings", z.object({}), (_, report) => read(report, reviewBooks));
   serve("/differences", z.object({}), (_, report) => read(report, recentDifferences));
   serve("/sepa-cancel", batchRequest, ({ id }, report) =>
-    host.take(report, async (open) => void (await cancelSepaFile(open, id))),
+    read(report, async (open) => void (await cancelSepaFile(open, id))),
   );
   serve("/mail-test", z.object({ to: z.string().max(254).optional() }), ({ to }, report) =>
     testMail(host, report, to),
@@ -108,9 +108,12 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
   serveCommit(app, jobs, changes);
 }
 
-/** Returns a function like `host.take` for the jobs that show what only the treasurer may see. */
-function detailsReader(host: AccountsHost): AccountsHost["take"] {
-  return (report, act) => host.take(report, (open) => assertNoOtherTreasurer(open).then(() => act(open)));
+/** Returns the host for the jobs that only the treasurer may run. Any write would make a gateway the first treasurer's. */
+function asTreasurersHost(host: AccountsHost): AccountsHost {
+  return {
+    ...host,
+    take: (report, act) => host.take(report, (open) => assertTreasurer(open).then(() => act(open))),
+  };
 }
 
 /** Open screens ask for the state twice a minute, so it is kept for as long as the host's version stays the same. */

@@ -13,9 +13,9 @@ import type { BatchSummary } from "../../app/accounts/sepa/batchFiles.ts";
 import { hasUncopiedBills } from "../../app/accounts/site/lastIssued.ts";
 import {
   lacksConfirmation,
-  otherTreasurer,
   standingOf,
   whyNotCurrent,
+  whyNotTreasurer,
 } from "../../app/accounts/street/treasurer.ts";
 import { whyClosed } from "../../app/community/community.ts";
 import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
@@ -50,8 +50,10 @@ export async function accountsState(accounting: Accounting): Promise<StoredState
     damage.push(error);
     return [];
   };
-  if (accounting.kind === "street")
-    damage.push(...[(await whyNotCurrent(accounting.street).catch(orNone)) ?? []].flat());
+  if (accounting.kind === "street") {
+    const refusal = whyNotTreasurer(accounting).then((why) => why ?? whyNotCurrent(accounting.street));
+    damage.push(...[(await refusal.catch(orNone)) ?? []].flat());
+  }
   if (accounting.kind === "community") damage.push(...[whyClosed(dataDirectory) ?? []].flat());
   const [records] = await accounting.records(ONLY_OPEN).then((one) => [one], orNone);
   const books = byAccount(records ? await readOpenBooks(accounting, records).catch(orNone) : []);
@@ -78,12 +80,12 @@ export async function accountsState(accounting: Accounting): Promise<StoredState
 }
 
 /**
- * Refuses to show the accounts on a gateway that is not the treasurer's, because they are outdated and not its business.
+ * Refuses the accounts on a gateway that is not the treasurer's, because they are outdated and not its business.
  *
- * @throws TreasuryError `TREASURER_OTHER`
+ * @throws TreasuryError `TREASURER_OTHER`, `TREASURER_UNNAMED`
  */
-export async function assertNoOtherTreasurer(accounting: Accounting): Promise<void> {
-  const refusal = await otherTreasurer(accounting);
+export async function assertTreasurer(accounting: Accounting): Promise<void> {
+  const refusal = await whyNotTreasurer(accounting);
   if (refusal !== null) throw refusal;
 }
 
@@ -100,7 +102,8 @@ export function existingAccount({ recipients }: Accounting, typed: string): Site
 
 /** Only the treasurer sees the households' details and what they owe. */
 function withoutDetailsOfOthers(state: StoredState): StoredState {
-  return state.otherTreasurer === null ? state : { ...state, accounts: [], batches: [], mailServer: null };
+  const isTreasurer = state.otherTreasurer === null && !state.lacksTreasurer;
+  return isTreasurer ? state : { ...state, accounts: [], batches: [], mailServer: null };
 }
 
 function accountStateReader(
@@ -139,7 +142,12 @@ async function deliveryState(
 ): Promise<
   Pick<
     AccountsState,
-    "undelivered" | "otherTreasurer" | "asksToDeleteAccounts" | "isUnconfirmed" | "hasUncopiedBills"
+    | "undelivered"
+    | "otherTreasurer"
+    | "lacksTreasurer"
+    | "asksToDeleteAccounts"
+    | "isUnconfirmed"
+    | "hasUncopiedBills"
   >
 > {
   const other = damage.find((one): one is AgentError => isAgentError(one) && one.code === "TREASURER_OTHER");
@@ -149,6 +157,7 @@ async function deliveryState(
     undelivered: undeliveredBills(accounting),
     asksToDeleteAccounts:
       accounting.kind === "street" && (await standingOf(accounting.street)).asksToDeleteAccounts === true,
+    lacksTreasurer: damage.some((one) => isAgentError(one) && one.code === "TREASURER_UNNAMED"),
     otherTreasurer: other
       ? shownName(`${other.detail.home}`, readDisplayNames(accounting.dataDirectory))
       : null,

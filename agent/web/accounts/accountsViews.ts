@@ -81,6 +81,8 @@ export type AccountsState = Omit<AccountsOverview, "accounts"> & {
   readonly undelivered: readonly number[] | null;
   /** The name of the treasurer's home, if that is not this one. */
   readonly otherTreasurer: string | null;
+  /** True if the street has no treasurer, and this gateway must take the accounts over before it opens them. */
+  readonly lacksTreasurer: boolean;
   /** True if this gateway still has the accounts although another has safely taken them over. */
   readonly asksToDeleteAccounts: boolean;
   /** True if the GridAdmin has not signed for this gateway as a street's treasurer. */

@@ -7,7 +7,7 @@ import type { Client } from "../clients.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { AccountsHost } from "./accountsHost.ts";
 import type { ChangeRequest, CommitRequest } from "./accountsRequests.ts";
-import { assertNoOtherTreasurer } from "./accountsState.ts";
+import { assertTreasurer } from "./accountsState.ts";
 import type { Report } from "./jobs.ts";
 import { planChange } from "./planChange.ts";
 import type { PlannedChange, Uploads } from "./plannedChange.ts";
@@ -72,7 +72,7 @@ export class Changes {
   /** Plans a change, and says what must confirm it on this server. */
   plan(change: ChangeRequest, report: Report): Promise<PlannedChange> {
     return this.#host.take(report, async (accounting) => {
-      if (!OPEN_TO_EVERY_GATEWAY.includes(change.kind)) await assertNoOtherTreasurer(accounting);
+      if (!OPEN_TO_EVERY_GATEWAY.includes(change.kind)) await assertTreasurer(accounting);
 
       const sources = { ...this.#sources, outbound: this.#host.outbound, report };
       const plan = await planChange(accounting, change, sources);

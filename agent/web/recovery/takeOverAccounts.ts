@@ -1,7 +1,7 @@
 /** The server side of the page at `#/backup/accounts`, which makes this gateway the treasurer's. */
 
 import { readStreetAccounts, type StreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
-import { gatewayText } from "../../app/accounts/street/treasurer.ts";
+import { gatewayText, whyNotTreasurer } from "../../app/accounts/street/treasurer.ts";
 import { markReconciled, type TakeOverPlan, takeOver } from "../../app/accounts/treasury/takeOver.ts";
 import { readDisplayNames } from "../../config/stored/displayNameFiles.ts";
 import { encode } from "../../core/codec.ts";
@@ -53,7 +53,10 @@ export function takeOverAccounts(
 }
 
 export async function reconcile({ modules }: PageParts): Promise<void> {
-  await markReconciled(await streetOf(modules));
+  const street = await streetOf(modules);
+  const refusal = await whyNotTreasurer({ kind: "street", street });
+  if (refusal !== null) throw refusal;
+  await markReconciled(street);
 }
 
 function reviewOf(street: StreetAccounts, plan: TakeOverPlan): TakeOverReview {

@@ -54,6 +54,37 @@ async function shownAt(desk: Desk): Promise<Readonly<Record<string, string>>> {
   return Object.fromEntries(out.split("\n").map((line) => line.split(/ {2,}/)));
 }
 
+for (const protocolVersion of [5, 6])
+  test(`with protocol version ${protocolVersion} and no treasurer, a password neither opens nor claims the accounts`, () =>
+    withTreasurers({ from: "2026-03-31 22:00", protocolVersion }, async (deskOf, street) => {
+      const member = await deskOf("dep4");
+      await rm(join(member.data, "bill.yaml"));
+      await pageAt(street, member, async ({ manager, page }) => {
+        const shown = async () => {
+          const { lacksTreasurer, accounts } = await manager.job("state", {});
+          const { books } = (await page.ask("/page/v1/admin/moves/0002")).body;
+          return [lacksTreasurer, accounts.length, books.kind];
+        };
+        const jobs = [
+          ["items", { account: "0002" }],
+          ["review", { kind: "payment", account: "0002", amount: "5", direction: "in", date: "2026-04-01" }],
+          ["mail-server", manager.sealed("mail-server", { server: null }, { mailPassword: "" })],
+        ];
+        for (const job of jobs) assert.is((await manager.job(...job)).code, "TREASURER_UNNAMED", job[0]);
+        assert.is(
+          (await page.ask("/page/v1/recovery/accounts/reconciled", {})).body.code,
+          "TREASURER_UNNAMED",
+        );
+        assert.equal(await shown(), [true, 0, "elsewhere"]);
+
+        // An older street cannot name a treasurer, so its accounts stay where they are.
+        if (protocolVersion === 5) await writeFile(join(member.data, "bill.yaml"), "");
+        else await member.ok("street treasurer take-over as grid-admin");
+        await street.nextBlock();
+        assert.equal(await shown(), [false, 6, "here"]);
+      });
+    }));
+
 test("a deputy is refused, takes over from the neighbours' copy, and repeats no bill, debit or payment", () =>
   withTreasurers({}, async (deskOf, street) => {
     street.treasuries.deliversBills = true;

@@ -7,6 +7,7 @@ import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
 import type { RegionAccess } from "../../../agent/ports/region.ts";
+import { PageStore } from "../../../agent/web/pageStore.ts";
 import type { StoreDisk } from "../../support/fakes/memoryStore.ts";
 import { MemoryTreasuries } from "../../support/fakes/memoryTreasuries.ts";
 import { rememberedVerify } from "../../support/ledger/rememberedVerify.ts";
@@ -116,7 +117,11 @@ export class Street {
   }
 
   async start(): Promise<void> {
-    for (const { name } of this.admins) await writeHome(this.root, name, this.#kind === "site");
+    for (const { name, directory, hasAdminKey } of this.admins) {
+      await writeHome(this.root, name, this.#kind === "site");
+      // Until the street has a treasurer, only an administrator's web UI opens its accounts.
+      if (hasAdminKey) await (await PageStore.open(directory)).noteKeyFile("admin");
+    }
     await this.#installGenesis(encodeGenesis(this.memory.genesis));
     await this.repair();
     await this.pass(3);

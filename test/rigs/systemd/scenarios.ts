@@ -43,6 +43,8 @@ async function settings(gateway: Gateway, notes: Notes): Promise<void> {
   );
   await notes.test("a mail server gets the test message", () =>
     withMailServer(async ({ port, received }) => {
+      // The web UI opens the accounts of a street without a treasurer only on a gateway that has some.
+      await gateway.sh("runuser -u edso -- touch /var/lib/edso/bill.yaml");
       const phone = await gateway.open("#/accounts/settings/mail");
       await phone.does(
         ["Sender’s address", "bills@example.org"],

@@ -13,7 +13,7 @@ import { tariffInForce } from "../bills/currencies.ts";
 import type { Household } from "../street/households.ts";
 import { balanceWithWaiting, type StreetAccounts } from "../street/streetAccounts.ts";
 import { owedCents } from "../street/streetPayments.ts";
-import { whyNotCurrent } from "../street/treasurer.ts";
+import { whyNotCurrent, whyNotTreasurer } from "../street/treasurer.ts";
 
 export type MoveProgress = {
   /** The household that moves out. */
@@ -79,7 +79,7 @@ async function booksOf(
 ): Promise<MoveProgress["books"]> {
   const { state, issued, settings, tenants } = street;
   if (isCommunity(choiceOf(tariffInForce(state) ?? undefined))) return { kind: "community" };
-  const refusal = await whyNotCurrent(street);
+  const refusal = (await whyNotTreasurer({ kind: "street", street })) ?? (await whyNotCurrent(street));
   if (refusal !== null) return { kind: "elsewhere", gateway: refusal.detail.gateway?.toString() ?? null };
   const cents = owedCents(balanceWithWaiting(street, household), settings);
   const { hasLeft, to, from } = household;

@@ -12,12 +12,14 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { TreasurerView } from "../../../api/treasurer.ts";
+import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import {
   hasKnownRevisions,
   RESTORED_FILE,
   REVISIONS_FILE,
   UNRECONCILED_FILE,
 } from "../../../config/stored/accountsFiles.ts";
+import { isAdministratorsGateway } from "../../../config/stored/administratorsGateway.ts";
 import { hasOwnRecords } from "../../../config/stored/formerAccountsFiles.ts";
 import { waitingHandoverFile } from "../../../config/stored/waitingHandoverFile.ts";
 import { isAgentError } from "../../../core/errors.ts";
@@ -98,18 +100,19 @@ export async function isFormerTreasurer(street: StreetAccounts): Promise<boolean
   // A waiting handover may still be refused, and these accounts would then be the current ones again.
   if (!hasOwnRecords(street.modules.dataDirectory) || (await standingOf(street)).isHandoverWaiting)
     return false;
-  return (await otherTreasurer({ kind: "street", street })) !== null;
+  return (await whyNotTreasurer({ kind: "street", street })) !== null;
 }
 
-/** Returns `TREASURER_OTHER` if these are a street's accounts that another gateway writes, and otherwise null. */
-export async function otherTreasurer(accounting: AnyAccounts): Promise<TreasuryError | null> {
+/** Returns why this gateway's web UI must not open a street's accounts, or null if it is the treasurer's. */
+export async function whyNotTreasurer(accounting: AnyAccounts): Promise<TreasuryError | null> {
   if (accounting.kind !== "street") return null;
   const { street } = accounting;
-  if (!isInForce("treasurer", street.genesis, street.state)) return null;
+  if (!isInForce("treasurer", street.genesis, street.state)) return whyUnnamed(street);
 
   // The treasurer's own gateway is recognised without reading its files.
   const standing = await standingOf(street);
-  if (standing.treasurer?.gateway === standing.self) return null;
+  if (standing.treasurer === null) return whyUnnamed(street);
+  if (standing.treasurer.gateway === standing.self) return null;
   return refusalOf(street, { ...standing, isHandoverWaiting: false });
 }
 
@@ -159,6 +162,20 @@ export function gatewayText({ households }: StreetAccounts, gateway: string): st
   if (found === undefined) return gateway;
   if (found.hasLeft) return msg`${found.name}, which has left the street`;
   return found.member === gateway ? found.name : msg`${found.name}, under its former key`;
+}
+
+/**
+ * While the ledger names no treasurer, the accounts belong to a gateway that has some, or that has had the admin key. A
+ * household's password alone creates none of these files.
+ */
+function whyUnnamed({ modules: { dataDirectory } }: StreetAccounts): TreasuryError | null {
+  const hasAccounts =
+    hasKnownRevisions(dataDirectory) ||
+    hasOwnRecords(dataDirectory) ||
+    existsSync(join(dataDirectory, BILL_FILE_NAME));
+  return hasAccounts || isAdministratorsGateway(dataDirectory)
+    ? null
+    : new TreasuryError("TREASURER_UNNAMED");
 }
 
 /** A write that a handover has overtaken fails, so that nobody hands out its bills or its SEPA file. */

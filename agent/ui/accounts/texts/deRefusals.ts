@@ -163,6 +163,7 @@ export const deRefusals: typeof enRefusals = {
       "Noch hat kein Nachbar eine Kopie der übernommenen Konten. Versuchen Sie es in einer Viertelstunde erneut.",
     TREASURER_NOT_FORMER: "Dieses Gateway hat keine Konten, die ein anderer Haushalt übernommen hat.",
     TREASURER_UNPROVEN: "Bestätigen Sie zuerst, dass die Kassenführung alles hat.",
+    TREASURER_UNNAMED: "Noch führt niemand die Kasse. Übernehmen Sie die Konten mit dem Admin-Schlüssel.",
     TREASURER_OUTDATED:
       "Die Konten auf diesem Gateway sind veraltet. Holen Sie die aktuellen von den Nachbarn.",
     TREASURER_UNRECONCILED:

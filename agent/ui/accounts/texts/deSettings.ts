@@ -14,6 +14,7 @@ export const deSettings: typeof enSettings = {
   otherTreasurer: {
     text: (name) =>
       `Die Konten der Gemeinschaft werden auf dem Gateway von ${name} geführt. Ihre eigenen Rechnungen finden Sie unter „Konto“.`,
+    none: "Noch führt niemand die Kasse der Gemeinschaft. Die Konten öffnen sich auf dem Gateway, das sie übernimmt.",
     ownBills: "Ihre Rechnungen",
     takeOver: "Die Konten mit dem Admin-Schlüssel übernehmen",
   },

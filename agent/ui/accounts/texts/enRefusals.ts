@@ -152,6 +152,7 @@ export const enRefusals = {
     TREASURER_NOT_FORMER: "This gateway has no accounts that another home has taken over.",
     TREASURER_UNPROVEN: "Confirm first that the treasurer has everything.",
     TREASURER_OTHER: "Another gateway writes this street’s accounts. Make the change there.",
+    TREASURER_UNNAMED: "The street has no treasurer yet. Take over the accounts with the admin key.",
     TREASURER_OUTDATED:
       "The accounts on this gateway are out of date. Fetch the current ones from the neighbours.",
     TREASURER_UNRECONCILED:

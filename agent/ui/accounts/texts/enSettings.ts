@@ -14,6 +14,7 @@ export const enSettings = {
   otherTreasurer: {
     text: (name: string) =>
       `The street’s accounts are kept on the gateway of ${name}. Your own bills are under Money.`,
+    none: "The street has no treasurer yet. Its accounts open on the gateway that takes them over.",
     ownBills: "Your bills",
     takeOver: "Take over the accounts with the admin key",
   },

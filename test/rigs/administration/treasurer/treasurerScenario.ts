@@ -1,4 +1,6 @@
 /** A street of four whose accounts are written, claimed, confirmed and handed over, and whose bills are delivered. */
+import { appendFile } from "node:fs/promises";
+import { join } from "node:path";
 import { billView } from "../../../../agent/api/printed/bills.ts";
 import { ownBillDocument, ownBillsView } from "../../../../agent/app/accounts/delivery/ownBills.ts";
 import { paymentCodeText } from "../../../../agent/app/accounts/document/paymentCode.ts";
@@ -85,6 +87,8 @@ export function treasurerScenario(setting: Setting): Scenario {
 
 /** Makes a gateway the treasurer's without the GridAdmin, by entering all that bills and SEPA files need. */
 async function claim(user: AccountsUser): Promise<Told | null> {
+  // A password alone does not open the accounts, so the user creates their settings in a shell.
+  await appendFile(join(user.gateway.directory, "bill.yaml"), "");
   const told = [await enterBillingDetails(user)];
   for (const account of [...CREDITED, DEBITED]) told.push(await enterBankDetails(user, account));
   for (const account of ["0001", DEBITED, "0004"]) told.push(await adjust(user, account));

@@ -142,6 +142,8 @@ export async function startStreet(directory: string, plan: Partial<BilledPlan> =
   });
   await street.start();
   await street.serve(dataDirectory);
+  // The web UI opens the accounts of a street without a treasurer only on a gateway that has some.
+  await writeFile(join(dataDirectory, "bill.yaml"), "");
   const names = street.street.context.roster.members.map(({ name }) => name);
   const keyFile = join(directory, "street-key.edso");
   const secrets = { ledger: secretKeyOf("grid-admin"), transport: randomBytes(32), records: randomBytes(32) };

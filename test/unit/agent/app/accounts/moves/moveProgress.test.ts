@@ -1,4 +1,6 @@
 /** How a household's move out of a street is planned, and how far it has got. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { moveProgress } from "../../../../../../agent/app/accounts/moves/moveProgress.ts";
@@ -6,6 +8,7 @@ import { planMoveOut } from "../../../../../../agent/app/accounts/moves/planMove
 import { genesisState } from "../../../../../../agent/core/ledger/state/context.ts";
 import { failsWith } from "../../../../../support/base/failure.ts";
 import { QUARTER_MS } from "../../../../../support/base/quarterMs.ts";
+import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
 import { testContext } from "../../../../../support/ledger/chainBuilder.ts";
 import { datedTerms, weeklyPolicy } from "../../../../../support/ledger/weeklyPolicy.ts";
 
@@ -44,8 +47,12 @@ function streetWith({ state = {}, treasurer = null, ...more } = {}) {
 }
 
 function progressOf(account, more) {
-  const street = streetWith(more);
-  return moveProgress(street, { ...street, next: context, neighbours: [], reports: [] }, account);
+  return withTemporaryDirectory(async (dataDirectory) => {
+    await writeFile(join(dataDirectory, "bill.yaml"), "");
+    const { modules, ...facts } = streetWith(more);
+    const street = { ...facts, modules: { ...modules, dataDirectory } };
+    return moveProgress(street, { ...street, next: context, neighbours: [], reports: [] }, account);
+  });
 }
 
 test("an account needs both a household and a home", async () => {
