@@ -166,7 +166,7 @@ const ADMINISTRATION: Rows = {
     load: async (base) => (await import("./admin/changes.ts")).changesCommand(await withVerify(base)),
   },
   submit: {
-    summary: "submit a signed transaction to the street",
+    summary: "submit signed transactions to the street",
     load: async (base) => (await import("./gateway/submit.ts")).submitCommand(await withVerify(base)),
   },
   upload: {

@@ -8,6 +8,8 @@ import { hash } from "../commonSchemas.ts";
 export const genesisView = z.object({
   schema: z.literal("edso.genesis/1"),
   file: z.string(),
+  spareKey: z.string().describe("The path of the file with the spare key's words."),
+  transactions: z.array(z.string()).describe("The files that name the spare key, for `edso submit`."),
   chainId: hash,
   gridAdmin: z.string(),
   microgridId: z.string(),

@@ -56,6 +56,7 @@ export const createdStreetView = z.object({
   intervalSeconds: z.number(),
   members: z.array(z.string()),
   adminKey: z.string().describe("The path of the encrypted GridAdmin key file."),
+  spareKey: z.string().describe("The path of the spare key file, which has the same passphrase."),
   waiting: z.array(z.string()),
   currency: z
     .string()

@@ -4,6 +4,7 @@ import { storePendingTransaction } from "../../config/stored/pendingTransactions
 import { toHex } from "../../core/bytes.ts";
 import { chainContext } from "../../core/ledger/state/context.ts";
 import { openGenesisFile } from "../../core/membership/genesisFile.ts";
+import type { Verify } from "../../core/signature.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { signSteps, stepsOf } from "../admin/succession.ts";
 import { AppError } from "../failures/appError.ts";
@@ -12,8 +13,6 @@ import type { OwnGateway } from "./ownGateway.ts";
 /**
  * Stores the street's first transactions, which the agent adds to its queue when it starts. If the street is not created
  * after all, their signatures are valid in no other.
- *
- * @param genesis the contents of `genesis.cbor`
  */
 export async function nameFirstSpareKey(
   { dataDirectory, verify }: OwnGateway,
@@ -21,6 +20,21 @@ export async function nameFirstSpareKey(
   admin: Identity,
   spare: Uint8Array,
 ): Promise<void> {
+  for (const [at, signed] of (await signFirstSpareKey(genesis, verify, admin, spare)).entries())
+    await storePendingTransaction(dataDirectory, at + 1, signed);
+}
+
+/**
+ * Signs the street's first transactions, which name the spare key for each role of the admin key.
+ *
+ * @param genesis the contents of `genesis.cbor`
+ */
+export async function signFirstSpareKey(
+  genesis: Uint8Array,
+  verify: Verify,
+  admin: Identity,
+  spare: Uint8Array,
+): Promise<readonly Uint8Array[]> {
   const file = openGenesisFile(genesis, verify);
   if (file.kind !== "accept") throw new AppError("GENESIS_REFUSED", { why: file.code });
   const context = chainContext(file.value, verify);
@@ -29,7 +43,5 @@ export async function nameFirstSpareKey(
     gridAdmin: { key: toHex(context.genesis.gridAdminKey), successor: null },
     regulator: { key: toHex(context.genesis.regulatorKey), successor: null },
   };
-  const transactions = await signSteps(context, 1, stepsOf(roles, [admin], spare));
-  for (const [at, signed] of transactions.entries())
-    await storePendingTransaction(dataDirectory, at + 1, signed);
+  return signSteps(context, 1, stepsOf(roles, [admin], spare));
 }

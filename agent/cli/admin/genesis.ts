@@ -48,6 +48,7 @@ import { writeNewFile } from "../shared/terminal/files.ts";
 import { STREET_OF_TWO } from "../shared/terminal/streetOfTwo.ts";
 import { textTable, wrapped } from "../shared/terminal/text.ts";
 import { firstTariff, NO_PRICES, signedBy } from "../tariff/firstTariff.ts";
+import { prepareSpareKey, type SpareKeyFiles, spareKeyLines } from "./genesisSpareKey.ts";
 import { AT_NIGHT, askMode } from "./gridMode.ts";
 import { RECORDS_OPTION, type RecordTermsFlags, recordsInGenesis, withRecordTerms } from "./recordTerms.ts";
 
@@ -147,8 +148,10 @@ async function signGenesis(
     policies: first === null ? policies : await signedBy(admin, [first.policy]),
   };
   const genesis = await newGenesis(body, admin, flags.plainNames ? null : randomBytes(DIRECTORY_KEY_BYTES));
-  await writeNewFile(flags.out, encodeValidatedGenesis(genesis, dependencies));
-  printGenesis(genesis, flags, first?.shown ?? [], dependencies);
+  const encoded = encodeValidatedGenesis(genesis, dependencies);
+  const spare = await prepareSpareKey(encoded, admin, flags, dependencies);
+  await writeNewFile(flags.out, encoded);
+  printGenesis(genesis, flags, first?.shown ?? [], spare, dependencies);
   const { terminal } = dependencies;
   if (body.policies.length === 0) terminal.error(wrapped(`${NO_PRICES}\n`, terminal.columns));
 }
@@ -250,6 +253,7 @@ function printGenesis(
   { body }: Genesis,
   flags: GenesisFlags,
   prices: readonly string[],
+  spare: SpareKeyFiles,
   { terminal }: CliDependencies,
 ): void {
   const chainId = chainIdOf(body);
@@ -267,7 +271,7 @@ function printGenesis(
       ...(prices.length > 0 && { prices }),
     };
     terminal.out(
-      `${JSON.stringify({ schema: "edso.genesis/1", file: flags.out, chainId, gridAdmin, ...terms, members })}\n`,
+      `${JSON.stringify({ schema: "edso.genesis/1", file: flags.out, ...spare, chainId, gridAdmin, ...terms, members })}\n`,
     );
     return;
   }
@@ -289,6 +293,7 @@ function printGenesis(
     `chain id   ${chainId}`,
     `wrote      ${flags.out}`,
     "next: confirm each address with its owner, then give the file to every member",
+    ...spareKeyLines(spare),
     "",
   ].join("\n");
   terminal.out(`${table.join("\n")}\n\n${wrapped(summary, terminal.columns)}`);

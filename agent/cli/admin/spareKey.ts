@@ -2,7 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import { Command } from "commander";
 import type { AdminSecrets } from "../../app/admin/sealedAdminKey.ts";
 import { checkSpareKey, replaceAdminKey, secretsOfWords } from "../../app/admin/spareKey.ts";
@@ -49,18 +49,42 @@ export function spareKeyCommands(dependencies: CliDependencies): readonly Comman
   ];
 }
 
+/** Returns false in a script, whose output may be logged or discarded. It gets a new street's spare key in a file. */
+export function showsWords({ json }: { readonly json?: boolean }, terminal: Terminal): boolean {
+  return terminal.isAttended === true && json !== true;
+}
+
+/** Writes a spare key into a directory, and returns the path. Its name has the key's number, so none is in the way. */
+export async function writeSpareKey(
+  directory: string,
+  publicKey: Uint8Array,
+  content: string | Uint8Array,
+): Promise<string> {
+  const ending = typeof content === "string" ? "txt" : "edso";
+  const path = join(directory, `spare-key-${numberOf(publicKey)}.${ending}`);
+  await writeNewFile(path, content, FILE_MODE);
+  await syncDirectory(directory);
+  return path;
+}
+
+/** Returns new words as a numbered table, with their public key. */
+export function drawWords(): { readonly publicKey: Uint8Array; readonly table: string } {
+  const words = spareWordsOf(randomBytes(SPARE_ENTROPY_BYTES));
+  const cells = words.map((word, at) => `${`${at + 1}`.padStart(4)}. ${word.padEnd(8)}`);
+
+  let table = "";
+  while (cells.length > 0) table += `${cells.splice(0, WORDS_PER_LINE).join("").trimEnd()}\n`;
+  return { publicKey: publicKeyOf(spareSecretsOf(words).ledger), table };
+}
+
 /**
  * Shows new words, and returns their public key once the user has kept them.
  *
  * @throws AppError `SIGNING_UNCONFIRMED`
  */
 export async function showNewWords(terminal: Terminal): Promise<Uint8Array> {
-  const words = spareWordsOf(randomBytes(SPARE_ENTROPY_BYTES));
-  const publicKey = publicKeyOf(spareSecretsOf(words).ledger);
-
-  const cells = words.map((word, at) => `${`${at + 1}`.padStart(4)}. ${word.padEnd(8)}`);
-  terminal.out(`These words are the spare key, number ${toHex(publicKey.subarray(1, 5))}:\n\n`);
-  while (cells.length > 0) terminal.out(`${cells.splice(0, WORDS_PER_LINE).join("").trimEnd()}\n`);
+  const { publicKey, table } = drawWords();
+  terminal.out(`These words are the spare key, number ${numberOf(publicKey)}:\n\n${table}`);
   const advice =
     "They replace a lost admin key, and are not shown again. Write them on paper, and keep it apart from the key file.";
   terminal.out(wrapped(`\n${advice}\n`, terminal.columns));
@@ -119,6 +143,10 @@ async function replaceKey(flags: ReplaceFlags, dependencies: CliDependencies): P
     "the replacement takes four blocks; keep the used words until `edso changes` lists every step as applied",
   ];
   terminal.out(wrapped(`${lines.join("\n")}\n`, terminal.columns));
+}
+
+function numberOf(publicKey: Uint8Array): string {
+  return toHex(publicKey.subarray(1, 5));
 }
 
 async function streetOf(flags: AgentFlags, dependencies: CliDependencies) {

@@ -20,12 +20,15 @@ const INTERACTIVE_WAIT_MS = 15_000;
 export function submitCommand(dependencies: CliDependencies): Command {
   return withAgentOptions(new Command())
     .argument("<file>", "transaction file from `edso admin`")
+    .argument("[more...]", "the files of the next transactions, in their order")
     .option("--wait", "wait until it is in a block, and print the outcome")
-    .action((path: string, flags: Flags) => submit(path, flags, dependencies));
+    .action(async (path: string, more: readonly string[], flags: Flags) => {
+      for (const bytes of await Promise.all([path, ...more].map(readTransactionFile)))
+        await submit(bytes, flags, dependencies);
+    });
 }
 
-async function submit(path: string, flags: Flags, dependencies: CliDependencies): Promise<void> {
-  const bytes = await readTransactionFile(path);
+async function submit(bytes: Uint8Array, flags: Flags, dependencies: CliDependencies): Promise<void> {
   await submitAndReport(flags, dependencies, async (agent) => {
     const view = await agent.submit(bytes);
     // The transaction is stored, so a failure of this request must not fail the command.

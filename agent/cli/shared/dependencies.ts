@@ -231,8 +231,8 @@ export interface BaseDependencies extends GatewayAccess {
    * @throws AppError `ADMIN_KEY_…`
    */
   openAdminKey(sealed: Uint8Array, passphrase: string): Promise<Identity>;
-  /** Generates the admin key that takes over from a spare key. */
-  generateAdmin(spare: AdminSecrets): Promise<GeneratedAdminKeys>;
+  /** Generates an admin key. `spare` is the key from which it takes over, if any. */
+  generateAdmin(spare?: AdminSecrets): Promise<GeneratedAdminKeys>;
   identityOf(secrets: AdminSecrets): Promise<Identity>;
   /** Encrypts the keys in `directory` with a passphrase, and returns them as one file. */
   sealAdminKeys(directory: string, passphrase: string): Promise<Uint8Array>;

@@ -22,7 +22,7 @@ import {
   recordsInGenesis,
   withRecordTerms,
 } from "../admin/recordTerms.ts";
-import { showNewWords } from "../admin/spareKey.ts";
+import { showNewWords, showsWords, writeSpareKey } from "../admin/spareKey.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
 import { publicKeyOption } from "../shared/options/authority.ts";
 import {
@@ -55,7 +55,6 @@ type Flags = StreetFlags &
     readonly street: string;
     readonly mode?: GridMode;
     readonly alone?: boolean;
-    readonly spareKey?: boolean;
     readonly records?: boolean;
     readonly regulator?: string;
     readonly adminKey: string;
@@ -67,8 +66,6 @@ const FILE_MODE = 0o600;
 /** One day. */
 const MAX_INTERVAL_SECONDS = 86_400;
 const ADMIN_KEY = "the GridAdmin's key";
-const NO_SPARE_KEY =
-  "note: the street has no spare key; run `edso admin spare-key --admin-key FILE` once it runs\n";
 
 export function createStreetCommand(dependencies: BaseDependencies): Command {
   const command = withStreetCommandOptions(
@@ -87,9 +84,6 @@ export function createStreetCommand(dependencies: BaseDependencies): Command {
     .option(...OPEN_FOR_OPTION)
     .option("--alone", "start without neighbours; add them later with `edso street invite`")
     .option(...PASSPHRASE_OPTION)
-    .addOption(
-      new Option("--spare-key", "show the spare key's words even without a terminal").conflicts("json"),
-    )
     .option("--regulator <hex>", "public key of a separate Regulator, who then sets the prices")
     .option(...RECORDS_OPTION);
   return withSharingOptions(withPriceOptions(withRecordTerms(command), "street")).action((flags: Flags) =>
@@ -108,10 +102,16 @@ async function createStreet(flags: Flags, dependencies: BaseDependencies): Promi
   const prices = await shownPrices(flags, { ...street, intervalMs: intervalSeconds * 1_000 }, dependencies);
   const terms = { ...street, ...chosen, intervalSeconds, mayBeAlone: flags.alone === true };
   const passphrase = await newPassphrase(flags, terminal, microgridId, ADMIN_KEY);
-  const spareKey = showsWords(flags, dependencies) ? await showNewWords(terminal) : undefined;
+
+  // A script's spare key is encrypted, because the file may stay on this gateway.
+  const spare = showsWords(flags, terminal) ? null : await dependencies.generateAdmin();
+  const spareKey = spare?.identity.publicKey ?? (await showNewWords(terminal));
+  let spareFile: string | null = null;
   const keep = async (sealed: Uint8Array): Promise<void> => {
     await writeNewFile(path, sealed, FILE_MODE);
     await syncDirectory(dirname(path));
+    if (spare !== null)
+      spareFile = await writeSpareKey(dirname(path), spareKey, await spare.seal(passphrase));
   };
   const { begun, neighbours } = await withFounding(flags, dependencies, async (founding) => ({
     begun: await founding.createStreet(
@@ -122,21 +122,15 @@ async function createStreet(flags: Flags, dependencies: BaseDependencies): Promi
     neighbours: await founding.neighbours(),
   }));
   const waiting = neighbours.filter(({ isConfirmed, hasGenesis }) => isConfirmed && hasGenesis === false);
-  const { members } = begun;
-  const output = { schema: "edso.street/1", ...street, intervalSeconds, members, adminKey: path };
+  const files = { adminKey: path, spareKey: spareFile };
+  const output = { schema: "edso.street/1", ...street, intervalSeconds, members: begun.members, ...files };
   print(
     flags,
     dependencies,
     { ...output, waiting: waiting.map(({ name }) => name), currency: prices?.currency ?? null },
-    () => createdText(begun, path, waiting),
+    () => createdText(begun, files, waiting),
   );
   if (prices === null && flags.json !== true) terminal.error(wrapped(`${NO_PRICES}\n`, terminal.columns));
-  if (spareKey === undefined && flags.json !== true) terminal.error(wrapped(NO_SPARE_KEY, terminal.columns));
-}
-
-/** A script's output may end in a log or be discarded. Words would then leak, or make a spare key that nobody has. */
-function showsWords({ spareKey, json }: Flags, { terminal }: BaseDependencies): boolean {
-  return spareKey === true || (terminal.isAttended === true && json !== true);
 }
 
 /** Checks the options about records and the Regulator, and explains them before the passphrase is asked. */
@@ -205,16 +199,19 @@ async function askedMode({ terminal }: BaseDependencies): Promise<GridMode> {
 
 function createdText(
   { microgridId, members }: CreatedStreet,
-  path: string,
+  { adminKey: path, spareKey }: { readonly adminKey: string; readonly spareKey: string | null },
   waiting: readonly Neighbour[],
 ): string {
   const names = waiting.map(({ name }) => name).join(", ");
   return [
     `created the street ${microgridId}: ${members.join(", ")}`,
     `wrote ${path}: the GridAdmin's encrypted key; this is the only copy`,
+    ...(spareKey === null
+      ? []
+      : [`wrote ${spareKey}: the spare key, with the same passphrase; keep it in another place`]),
     ...(members.length <= 2 ? [`note: ${STREET_OF_TWO}`] : []),
     "next:",
-    `  1. move ${path} off this gateway, and keep it and its passphrase safe: without them nobody can change prices or add a home`,
+    `  1. move ${path} off this gateway, and keep it and its passphrase safe; only the spare key can replace them`,
     ...(waiting.length === 0
       ? []
       : [

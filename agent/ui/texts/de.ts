@@ -127,7 +127,7 @@ export const de: Texts = {
     beginning: "Die Gemeinschaft wird angelegt. Das dauert einige Sekunden.",
     saveTitle: "Admin-Schlüssel jetzt sichern",
     saveText:
-      "Das Gateway löscht seine Kopie beim Abschluss. Wenn Sie die Schlüsseldatei oder die Passphrase verlieren, können Sie weder Preise ändern noch Haushalte hinzufügen. Bearbeiten Sie die Datei nicht.",
+      "Das Gateway löscht seine Kopie beim Abschluss. Wenn Sie die Schlüsseldatei oder die Passphrase verlieren, kann nur der Ersatzschlüssel den Admin-Schlüssel ersetzen. Bearbeiten Sie die Datei nicht.",
     save: "Datei herunterladen",
     saved: "Gespeicherte Datei zur Kontrolle auswählen",
     savedDone: "Einrichtung abschließen",

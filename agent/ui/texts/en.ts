@@ -121,7 +121,7 @@ export const en = {
     beginning: "Creating the street. This takes a few seconds.",
     saveTitle: "Save the admin key now",
     saveText:
-      "The gateway deletes its copy when you finish. If you lose the key file or its passphrase, you will not be able to change prices or add homes. Do not edit the file.",
+      "The gateway deletes its copy when you finish. If you lose the key file or its passphrase, only the spare key can replace the admin key. Do not edit the file.",
     save: "Download file",
     saved: "Select the saved file, to check it",
     savedDone: "Finish setup",

@@ -149,6 +149,7 @@ test("a street is created by files, and a home is admitted and removed", () =>
       // Two founders show the same commands at half the cost.
       " oak-3.cbor oak-4.cbor": "",
       "-o edso -g edso ": "",
+      "/tmp/genesis": "genesis",
     };
     await shell.follow("docs/guides/command-line.md#create-a-street-from-files", {
       adapt: (text) => replaced(text, values),
@@ -165,6 +166,9 @@ test("a street is created by files, and a home is admitted and removed", () =>
       },
       answers: () => `${PASSPHRASE}y\n`,
     });
+    const { gridAdmin, regulator } = JSON.parse(await shell.run("edso street-info --json"));
+    assert.match(await shell.run("ls grid-admin"), `spare-key-${gridAdmin.successor.slice(2, 10)}.txt`);
+    assert.is(regulator.successor, gridAdmin.successor);
   }));
 
 test("a building is set up", async () => {

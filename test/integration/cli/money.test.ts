@@ -199,11 +199,11 @@ test("admin genesis asks a terminal for the mode, and needs the option in a scri
     assert.match((await signed("1", {})).error, "--mode is missing");
     assert.match((await signed("1", {}, "--mode", "islanded")).out, /islanded +no supplier: at night/);
     assert.match(
-      (await signed("2", { isTerminal: true, answers: ["Grid tied"] })).out,
+      (await signed("2", { isTerminal: true, answers: ["Grid tied", "y"] })).out,
       /grid-tied {2}at night/,
     );
     assert.is((await signed("3", { isTerminal: true, answers: [""] })).exit, 64);
-    assert.is((await signed("3", { isTerminal: true, answers: [""] }, "--mode", "islanded")).exit, 0);
+    assert.is((await signed("3", { isTerminal: true, answers: ["y"] }, "--mode", "islanded")).exit, 0);
   }));
 
 test.run();

@@ -1,9 +1,11 @@
 /** `edso init` and `edso admin genesis`: from nothing to a signed genesis, and everything that is refused. */
 import { existsSync } from "node:fs";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { secretsOfWords } from "../../../../../agent/app/admin/spareKey.ts";
+import { TRANSACTION_FILE } from "../../../../../agent/cli/shared/terminal/files.ts";
 import { loadConfig } from "../../../../../agent/config/settings/load.ts";
 import { readGenesisFile } from "../../../../../agent/config/stored/genesisFile.ts";
 import { toHex } from "../../../../../agent/core/bytes.ts";
@@ -19,7 +21,7 @@ import {
 import { chainIdOf, MAX_GENESIS_BYTES } from "../../../../../agent/core/membership/genesis.ts";
 import { readGenesis } from "../../../../../agent/core/membership/readGenesis.ts";
 import { learnSealed } from "../../../../../agent/core/membership/sealedDirectory.ts";
-import { verifySignature } from "../../../../../agent/core/signature.ts";
+import { publicKeyOf, verifySignature } from "../../../../../agent/core/signature.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import { edso, identityOf, NOW_MS } from "../../../../support/commands/cliWorld.ts";
 
@@ -305,6 +307,36 @@ admin("begins with the next interval by default, and draws another seed each tim
   });
 });
 
+admin("gives a person and a script the spare key's words, with the transactions that name it", async () => {
+  await withTemporaryDirectory(async (root) => {
+    const out = join(root, "genesis.cbor");
+    const args = [...genesisArgs(out, join(root, "admin")), ...(await twoEnrolments(root))];
+    const assertNamed = async (words: string) => {
+      const spare = publicKeyOf(secretsOfWords(words).ledger);
+      for (const [at, role] of ["grid-admin", "regulator"].entries()) {
+        const bytes = await readFile(`${out}.spare-${at + 1}.tx`);
+        const { sequence, content } = TRANSACTION_FILE.validate(Uint8Array.from(bytes)).value.transaction;
+        assert.equal(
+          [sequence, content.step, content.authority, toHex(content.deed.successor)],
+          [at + 1, "name", role, toHex(spare)],
+        );
+      }
+    };
+
+    assert.match((await edso(args, { isTerminal: true, answers: ["n"] })).error, "SIGNING_UNCONFIRMED");
+    assert.not(existsSync(out));
+    const shown = await edso(args, { isTerminal: true, answers: ["y"] });
+    await assertNamed(shown.out.match(/^( +\d+\. [a-z]+){4}$/gm)?.join("\n") ?? shown.error);
+    assert.equal(await readdir(join(root, "admin")), []);
+
+    // The files of a discarded genesis are not in the way.
+    await rm(out);
+    const { spareKey } = (await edso([...args, "--json"])).json();
+    await assertNamed(await readFile(spareKey, "utf8"));
+    assert.is((await stat(spareKey)).mode & 0o777, 0o600);
+  });
+});
+
 admin("names every enrolment that it refuses, and writes nothing", async () => {
   await withTemporaryDirectory(async (root) => {
     const [first = "", second = ""] = await twoEnrolments(root);
@@ -375,7 +407,7 @@ admin("signs the prices of its options, asks about sharing, and warns without pr
         ],
         overrides,
       );
-    const priced = await create("priced", prices, { isTerminal: true, answers: ["street"] });
+    const priced = await create("priced", prices, { isTerminal: true, answers: ["street", "y"] });
     assert.match(priced.out, /supplier paid by +the street.*trade +0\.20 EUR\/kWh/s);
     assert.not.match(priced.error, "no prices");
     const { genesis: body } = await readGenesisFile(join(root, "priced"), verifySignature);
@@ -385,7 +417,7 @@ admin("signs the prices of its options, asks about sharing, and warns without pr
       [body.firstInterval, "street", 320_000n],
     );
     const answered = (name: string, answer: string, ...options: string[]) =>
-      create(name, [...prices, ...options], { isTerminal: true, answers: [answer] });
+      create(name, [...prices, ...options], { isTerminal: true, answers: [answer, "y"] });
     assert.match((await answered("open", "")).error, "answer joint, registered or unregistered");
     assert.match((await answered("usual", "un")).out, /sharing +not registered yet.*credit limit +none/s);
     const registered = await answered("registered", "reg", "--network-charge", "4ct");

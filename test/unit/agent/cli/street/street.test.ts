@@ -21,12 +21,14 @@ import {
   Board,
   foundingOn,
   initGateway,
+  SEALED_KEYS,
   startPage,
   type WaitingGateway,
 } from "../../../../support/web/foundingStreet.ts";
 
 const test = suite("edso street");
 const PASSPHRASE = "kettle orbit velvet sandal";
+const generateAdmin = async () => SEALED_KEYS.drawAdmin();
 
 type Scene = {
   readonly root: string;
@@ -45,7 +47,7 @@ async function withNeighbour(use: (scene: Scene) => Promise<void>): Promise<void
     const openFounding = foundingOn(board);
     try {
       const street: Scene["street"] = (args, overrides = {}) =>
-        edso(["street", ...args, "--data", own], { openFounding, ...overrides });
+        edso(["street", ...args, "--data", own], { openFounding, generateAdmin, ...overrides });
       await use({ root, own, neighbour, street });
     } finally {
       await neighbour.stop();
@@ -79,7 +81,7 @@ test("leads from a code to a street, and asks for the mode", () =>
     assert.match(begun.out, "created the street lindenweg: haus1, haus2");
     assert.match(begun.out, "a street of two stops settling whenever one gateway is off");
     assert.match(begun.error, /warning: no prices were given/);
-    assert.match(begun.error, "the street has no spare key");
+    assert.match(begun.out, /spare-key-[0-9a-f]{8}\.edso: the spare key/);
     assert.is((await stat(file)).mode & 0o777, 0o600);
     assert.is((await openAdminKey(await readFile(file), PASSPHRASE)).ledger.length, 32);
     assert.match((await street(["find"])).out, /haus2 {4}in the street/);
@@ -225,12 +227,27 @@ test("at a terminal, the spare key's words come before the street, and are named
     const { out, error } = await create("y");
     const words = out.match(/^( +\d+\. [a-z]+){4}$/gm)?.join("\n") ?? error;
     const spare = toHex(publicKeyOf(secretsOfWords(words).ledger));
-    const steps = (await readPendingTransactions(own)).map(({ read }) => {
-      const { authority, step, deed } = read.value.transaction.content;
-      return `${step} ${authority} ${toHex(deed.successor)}`;
-    });
-    assert.equal(steps, [`name grid-admin ${spare}`, `name regulator ${spare}`]);
+    assert.equal(await waitingSteps(own), [`name grid-admin ${spare}`, `name regulator ${spare}`]);
     await failsWith(() => secretsOfWords(`${words} zoo`), "SPARE_KEY_WORDS");
   }));
+
+test("a script gets the spare key as a second encrypted file, which is named for both roles", () =>
+  withNeighbour(async ({ root, own, street }) => {
+    const args = ["create", "--alone", "--street", "lindenweg", "--mode", "islanded", "--json"];
+    const { spareKey } = (
+      await street([...args, "--admin-key", join(root, "key")], { answers: PASSPHRASE })
+    ).json();
+
+    const spare = toHex(publicKeyOf((await openAdminKey(await readFile(spareKey), PASSPHRASE)).ledger));
+    assert.equal(await waitingSteps(own), [`name grid-admin ${spare}`, `name regulator ${spare}`]);
+    assert.is((await stat(spareKey)).mode & 0o777, 0o600);
+  }));
+
+async function waitingSteps(dataDirectory: string): Promise<readonly string[]> {
+  return (await readPendingTransactions(dataDirectory)).map(({ read }) => {
+    const { authority, step, deed } = read.value.transaction.content;
+    return `${step} ${authority} ${toHex(deed.successor)}`;
+  });
+}
 
 test.run();
