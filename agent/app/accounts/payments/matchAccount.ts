@@ -23,6 +23,8 @@ const YEAR = /^(19|20)\d\d$/;
 const ANY_REFERENCE = /\bRF(?:[\s.-]?\d){12,15}/i;
 /** A question offers no more accounts than this. */
 const MAX_CANDIDATES = 8;
+/** A payment of more than this multiple of the newest bill may be for something else, such as the rent. */
+const MAX_OVERPAYMENT = 2n;
 
 export type AccountMatch = { readonly purpose: Purpose } & (
   | { readonly kind: "certain"; readonly reason: Exclude<BookReason, "answer">; readonly account: string }
@@ -111,12 +113,14 @@ function byNumber(row: StatementRow, purpose: Purpose, named: readonly string[],
   const saysNothingElse =
     wordsOf(row.reference).every((word) => isExpectedWord(word) || names.has(word)) &&
     numbers.every((one) => one === number || YEAR.test(one));
+  const amount = row.amount ?? 0n;
+  const fitsBill = amount <= 0n || account.openBills.some((bill) => amount <= MAX_OVERPAYMENT * bill.amount);
   const isConfirmed =
-    account.openBills.some(({ amount }) => amount === row.amount) ||
+    account.openBills.some((bill) => bill.amount === row.amount) ||
     (isNamed && purpose.isEnergy) ||
     // The planner also requires the earlier payment that a return undoes.
-    (purpose.isReturn && (row.amount ?? 0n) < 0n) ||
-    (saysNothingElse && (isNamed || !YEAR.test(number)));
+    (purpose.isReturn && amount < 0n) ||
+    (saysNothingElse && (purpose.isEnergy || fitsBill) && (isNamed || !YEAR.test(number)));
   return isConfirmed
     ? { purpose, kind: "certain", reason: "account-number", account: account.id }
     : weak(purpose, "number-only", [account.id]);
