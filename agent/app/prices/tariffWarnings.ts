@@ -65,7 +65,7 @@ export const SHARING_WARNINGS = {
   unanswered:
     "Your supplier bills all energy that passes your meter, unless your grid operator has registered your community and allocates shared energy to you. edso does not register you. Without that allocation, you would pay twice for your neighbours' energy.",
   unregistered:
-    "Until the grid operator registers the community, each supplier bills all energy that passes the meter. edso does not register you. Dashboards show what the homes would save, and the web UI issues no bills.",
+    "Until the grid operator registers the community, each supplier bills all energy that passes the meter. edso does not register you. Dashboards show what the homes would save, and edso issues no bills.",
   registered:
     "The grid operator's allocation is billed, with `edso community`. The ledger's amounts are estimates, and no bills are issued from them.",
 } as const;
