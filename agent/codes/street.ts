@@ -116,7 +116,7 @@ export const STREET = {
   RULES_NOT_READY: { what: "too few gateways support the newer protocol version", next: "update the gateways, and submit it again when `edso street-info` shows that they support the newer version" },
   SUCCESSION_BAD_SIGNATURE: { what: "the key succession statement is not signed by the authorised key", next: SIGN_WITH_STREET_INFO },
   SIGNING_OVERTAKEN: { exit: 75, what: "another GridAdmin transaction took this sequence number first, so this one was not submitted", next: "run the command again; if it fails again, wait for the next block" },
-  SIGNING_REPEATED: { exit: 75, what: "the same transaction is already waiting for a block, or the same payment is already recorded, so nothing was signed", next: "you do not need to send it again; if you want it twice, run the command again after the next block, and add --again for a payment" },
+  SIGNING_REPEATED: { exit: 75, what: "the same transaction is already waiting for a block, or the same payment or adjustment is already recorded, so nothing was changed", next: "you do not need to send it again; if you want it twice, run the command again after the next block, and add --again for a payment or an adjustment" },
   SIGNING_UNCONFIRMED: { exit: 64, what: "the action was not confirmed, so nothing was signed", next: "run the command again and answer y, or pass --yes" },
   SUCCESSION_KEY_TAKEN: { what: "the successor's key is in use or has been used before", next: "create a new key with `edso admin successor-key`; it must not belong to a member or have held this role before" },
   SUCCESSION_NOT_NAMED: { what: "that key has not been named as the successor", next: "use the keys of the successor that `edso street-info` shows; no other key can take over" },

@@ -28,8 +28,8 @@ test("its gateway opens the generated ledger, accepts a payment from the command
       const pay = () => edso("site", "book", "5", "--from", "cash", "--to", "1", "--yes", "--data", data);
       const first = await pay();
       const second = await pay();
-      assert.equal([first.code, first.stderr, second.code], [0, "", 0]);
-      assert.match(second.stderr, /^edso: warning: .* already /);
+      assert.equal([first.code, first.stderr, second.code], [0, "", 75]);
+      assert.match(second.stderr, /SIGNING_REPEATED.* already has a payment/s);
     } finally {
       demo.kill("SIGINT");
     }

@@ -9,6 +9,7 @@ import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { withSession } from "./accountsSession.ts";
 import { amountOption, dayOption, namedAccount } from "./optionValues.ts";
+import { AGAIN_OPTION, refuseRepeatedEntry } from "./repeatedEntry.ts";
 import {
   type AccountsFlags,
   centsText,
@@ -22,6 +23,7 @@ import {
 type Flags = AccountsFlags &
   Partial<Readonly<Record<"credit" | "charge" | "text" | "bill" | "from" | "to", string>>> & {
     readonly sale?: boolean;
+    readonly again?: boolean;
   };
 
 export function adjustCommand(dependencies: CliDependencies): Command {
@@ -35,6 +37,7 @@ export function adjustCommand(dependencies: CliDependencies): Command {
     .option("--from <day>", "first day that this corrects; it gives the tax rate")
     .option("--to <day>", "first day after those that this corrects")
     .option("--sale", "it changes what the recipient sold, and not what it bought")
+    .option(...AGAIN_OPTION)
     .option("--yes", "do not ask for confirmation")
     .action((named: string, flags: Flags) =>
       withSession(flags, dependencies, (session) => adjust(session, named, flags).catch(asUsageError)),
@@ -49,7 +52,7 @@ async function adjust(session: Session, named: string, flags: Flags): Promise<vo
   const text = flags.text ?? "";
   const isSale = flags.sale === true;
   const days = daysOf(session, flags);
-  const { preview, commit } = await planAdjustment(accounting, {
+  const { preview, isEnteredAgain, commit } = await planAdjustment(accounting, {
     account,
     forBill,
     days,
@@ -57,6 +60,8 @@ async function adjust(session: Session, named: string, flags: Flags): Promise<vo
     isSale,
     amount: amountOf(session, flags),
   });
+  refuseRepeatedEntry(isEnteredAgain && "the next bill already has this adjustment", flags);
+
   const amount = centsText(accounting.settings, Math.abs(preview.cents));
   printLines(session, [
     `${preview.cents < 0 ? "credit" : "charge"} ${amount} to ${partyText(session, account)}, including ${preview.taxPercent} % tax`,

@@ -29,11 +29,12 @@ import {
   periodOptions,
   withSettledPeriod,
 } from "./optionValues.ts";
+import { AGAIN_OPTION, refuseRepeatedEntry } from "./repeatedEntry.ts";
 import { type AccountsFlags, partyText, type Session, warn } from "./session.ts";
 import { warnOfDifferences } from "./warnOfDifferences.ts";
 
 type Between = AccountsFlags & Readonly<Record<"from" | "to", string>>;
-type BookFlags = Between & { readonly on?: string; readonly text?: string };
+type BookFlags = Between & { readonly on?: string; readonly text?: string; readonly again?: boolean };
 
 export function bookCommand(dependencies: CliDependencies): Command {
   return accountsSubcommand("book", "record one payment, refund or transfer")
@@ -45,6 +46,7 @@ export function bookCommand(dependencies: CliDependencies): Command {
     .requiredOption("--to <account>", "as for --from; cash for money paid out")
     .option("--on <day>", "day of the payment, as 2027-01-31 (default: today)")
     .option("--text <text>", "text for the bill; it is not stored on the ledger")
+    .option(...AGAIN_OPTION)
     .option(...CASHIER_KEYS)
     .action((sum: string, flags: BookFlags) =>
       withAccountsSession(flags, dependencies, (session) => book(session, sum, flags)),
@@ -103,7 +105,8 @@ async function book(session: AccountsSession, sum: string, { on, ...flags }: Boo
   const planned = planTransfer(session, { from, to, amount, date, text });
   if (!("value" in planned)) throw usageError(planned.message, planned.fix);
   const { preview, steps } = planned.value;
-  if (preview?.repeats) warn(session, [`the account already has a payment of this amount on ${date}`]);
+  const isRepeated = preview !== null && preview.repeats > 0;
+  refuseRepeatedEntry(isRepeated && `the account already has a payment of this amount on ${date}`, flags);
   if (preview?.isWholeCents === false && amount !== "rest")
     warn(session, [`${sum} has more decimal places than a bill shows`]);
   await confirmAndSubmit(session, planned.value, [

@@ -7,7 +7,7 @@ import { householdOf, isStreet, readStreetAccounts } from "../../app/accounts/st
 import { dateOfReason, UNDATED_REASON } from "../../app/accounts/street/streetPayments.ts";
 import { checkTypedPayment, type SignedPayment } from "../../app/accounts/street/typedPayment.ts";
 import { ledgerOf } from "../../app/admin/signingStreet.ts";
-import { AppError, usageError } from "../../app/failures/appError.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { headState } from "../../app/ledger/reader/states.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
@@ -18,6 +18,7 @@ import { isMemberId, shortName } from "../../core/membership/address.ts";
 import { type MicroCoins, microCoins } from "../../core/units.ts";
 import { thousandsWarnings } from "../../input/numberTypo.ts";
 import { minorDigits } from "../../input/writtenAmount.ts";
+import { AGAIN_OPTION, refuseRepeatedEntry } from "../accounts/repeatedEntry.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { coinsOption, wholeNumber } from "../shared/options/values.ts";
 import {
@@ -48,7 +49,7 @@ export function paymentCommand(dependencies: CliDependencies): Command {
     .option("--paid-out <amount>", "amount paid out; debits the account")
     .option("--reason <text>", "the bank's date, as in 2027-02-03; any other text is not recorded")
     .option("--reverses <sequence>", "number of the payment to reverse")
-    .option("--again", "record it although the account has an equal payment");
+    .option(...AGAIN_OPTION);
   return withSigning(command).action((flags: Flags) => pay(flags, dependencies));
 }
 
@@ -102,11 +103,11 @@ async function checkedPostings(
 
   const street = await readStreetAccounts({ ledger, agent, context, dataDirectory, env, nowMs });
   const { isRepeated, postings } = await checkTypedPayment(street, payment);
-  if (isRepeated && flags.again !== true)
-    throw new AppError("SIGNING_REPEATED", {
-      why: "the account already has a payment of this amount on that day, or in the last days if the reason has no date",
-      fix: "if this is a second payment, add --again",
-    });
+  refuseRepeatedEntry(
+    isRepeated &&
+      "the account already has a payment of this amount on that day, or in the last days if the reason has no date",
+    flags,
+  );
 
   return postings.map((content) => {
     const what = transactionText(

@@ -23,6 +23,7 @@ import type { DateOrder } from "../../input/valueParsers.ts";
 import { eraseCommand } from "../accounts/booksErase.ts";
 import { type CommunitySession, communitySession } from "../accounts/communitySession.ts";
 import { amountOption, datesOption, dayOption, namedAccount } from "../accounts/optionValues.ts";
+import { AGAIN_OPTION, refuseRepeatedEntry } from "../accounts/repeatedEntry.ts";
 import { centsText, confirm, partyText, printLines, warn } from "../accounts/session.ts";
 import { warnOfDifferences } from "../accounts/warnOfDifferences.ts";
 import { writeExport } from "../accounts/writeBills.ts";
@@ -43,13 +44,12 @@ type Flags = Partial<Readonly<Record<"paidIn" | "paidOut" | "on" | "gateway" | "
     readonly json?: boolean;
     readonly preview?: boolean;
     readonly force?: boolean;
+    readonly again?: boolean;
     readonly dates?: DateOrder;
   };
 
 export function communityCommand(dependencies: CliDependencies): Command {
   const open = (flags: Flags) => communitySession(resolve(flags.data), flags, dependencies);
-  const changing = (name: string, description: string) =>
-    withDirectory(new Command(name).description(description)).option("--yes", "do not ask for confirmation");
   return new Command()
     .addCommand(serveCommand(dependencies))
     .addCommand(initCommand(dependencies))
@@ -82,11 +82,19 @@ export function communityCommand(dependencies: CliDependencies): Command {
         .addOption(new Option("--paid-in <amount>", "amount that the member has paid").conflicts("paidOut"))
         .option("--paid-out <amount>", "amount that the member has received")
         .option("--on <day>", "day of the payment (default: today)")
+        .option(...AGAIN_OPTION)
         .action(async (account: string, flags: Flags) => payment(await open(flags), account, flags)),
     )
     .addCommand(withDirectory(eraseCommand<Flags>(async (flags, work) => work(await open(flags)))))
     .addCommand(handOverCommand(dependencies))
     .addCommand(takeOverCommand(dependencies));
+}
+
+function changing(name: string, description: string): Command {
+  return withDirectory(new Command(name).description(description)).option(
+    "--yes",
+    "do not ask for confirmation",
+  );
 }
 
 async function members(session: CommunitySession, path: string | undefined, flags: Flags): Promise<void> {
@@ -163,7 +171,7 @@ async function writeReport(
 async function payment(
   session: CommunitySession,
   named: string,
-  { paidIn, paidOut, on }: Flags,
+  { paidIn, paidOut, on, ...flags }: Flags,
 ): Promise<void> {
   const { accounting } = session;
   const account = namedAccount(session, named);
@@ -182,9 +190,13 @@ async function payment(
       );
     },
   );
+  refuseRepeatedEntry(
+    preview.repeats > 0 && `the account already has a payment of this amount on ${date}`,
+    flags,
+  );
+
   printLines(session, [
     `${partyText(session, account)} ${amount > 0n ? "paid" : "received"} ${centsText(accounting.settings, Math.abs(preview.cents))} on ${date}`,
-    ...(preview.repeats > 0 ? ["note: the account already has a payment of this amount on this day"] : []),
   ]);
   await confirm(session, "Record this payment?");
   await commit(session.signer);

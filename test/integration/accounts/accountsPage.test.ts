@@ -405,7 +405,7 @@ test("a change of currency stays once an amount was recorded in the new one", ()
       kind: "details",
       details: { formerCurrency: "EUR", exchangeRate: "2", currencyFrom: "2999-01-01", currency: "CHF" },
     });
-    await ok("books adjust 1 --charge 5 --text Key");
+    await ok("books adjust 1 --charge 5 --text Key --again");
     await ok("books undo 7");
   }));
 

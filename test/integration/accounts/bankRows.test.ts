@@ -257,14 +257,32 @@ test("printed numbers restart with the year, and commands show and accept them",
     assert.match(await books("journal"), /Bill 2026-0143,.*Reversal of bill 2027-002,/);
   }));
 
-test("an adjustment that the next bill already has gets a warning, unless that one was undone", () =>
-  withAccounts(async ({ must, undoLast }) => {
-    const adjust = async () =>
-      (await must("books", "adjust", "2", "--credit", "1", "--text", "Meter", "--yes")).error;
-    await adjust();
+test("an adjustment that is entered twice needs --again, unless the first was undone", () =>
+  withAccounts(async ({ run, undoLast }) => {
+    const adjust = (...words) => run("books", "adjust", "2", "--credit", "1", "--yes", "--text", ...words);
+    await adjust("Meter");
     await undoLast();
-    assert.is(await adjust(), "");
-    assert.match(await adjust(), "already has an adjustment of this amount");
+    assert.is((await adjust("Meter")).error, "");
+    assert.match((await adjust("Meter")).error, /SIGNING_REPEATED.*--again/s);
+
+    for (const words of [["Meter", "--again"], ["Cable"]]) {
+      const { exit, error } = await adjust(...words);
+      assert.is(exit, 0);
+      assert.match(error, "already has an adjustment of this amount");
+    }
+  }));
+
+test("a community's payment that is entered twice needs --again", () =>
+  withAccounts(async ({ run, json }) => {
+    const pay = (...words) => run("community", "payment", "2", "--paid-in", "60", "--yes", ...words);
+    const entries = async () => (await json("history")).entries.length;
+    await pay();
+    const once = await entries();
+
+    assert.match((await pay()).error, /SIGNING_REPEATED.*--again/s);
+    assert.is(await entries(), once);
+    await pay("--again");
+    assert.is(await entries(), once + 1);
   }));
 
 test.run();

@@ -94,7 +94,7 @@ test("a street's doubtful bills wait despite --yes, and any gateway accepts the 
     assert.match(await ok(`street check-bill ${file}.json`), /matches the ledger.*-14\.40/s);
 
     const adjust = async (words: string) => {
-      const done = await run(`books adjust 0003 --credit 3 --text Meter ${words} --yes`);
+      const done = await run(`books adjust 0003 --credit 3 --text Meter ${words} --yes --again`);
       return done.exit === 0 ? done.out : done.error.replace(/\s+/g, " ");
     };
     for (const [words, expected] of [

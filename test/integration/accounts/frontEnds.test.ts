@@ -87,17 +87,19 @@ test("a site gets the same bills, payments, moves and prices", () =>
       await either(`site move flat0 --to ${to} --on ${on} --name ${name} ${SIGN}`, { kind: "move", move });
     }
     await importPayments(user, "2026-01-03");
+    const refundLine = `site book 7,25 --from 2 --to cash --on 2026-01-03 ${SIGN}`;
     const refund = () =>
-      either(`site book 7,25 --from 2 --to cash --on 2026-01-03 ${SIGN}`, {
+      either(`${refundLine} --again`, {
         kind: "payment",
         account: "0002",
         amount: "7,25",
         direction: "out",
         date: "2026-01-03",
       });
-    const repeated = isCli ? "already has a payment" : '"repeats":1';
-    assert.not.match(await refund(), repeated);
-    assert.match(await refund(), repeated);
+    assert.not.match(await refund(), '"repeats":1');
+    if (isCli) assert.match((await user.edso(refundLine)).error, "already has a payment");
+    const second = await refund();
+    if (!isCli) assert.match(second, '"repeats":1');
     const unconfirmed = await user.edso("site book 0.0050 --from cash --to 2 --admin-keys keys");
     assert.match(unconfirmed.error, "more decimal places");
     await refuseAmbiguous(user, "site book --from cash --to 2", "2026-01-03");

@@ -147,7 +147,7 @@ const ACTS = {
   },
   wait: ({ debit }) => debit(),
   skip: () => {},
-  type: ({ ok }, _, pick) => ok(`community payment 2 --paid-in ${5 + pick} --yes`),
+  type: ({ ok }, _, pick) => ok(`community payment 2 --paid-in ${5 + pick} --yes --again`),
   return: ({ bank }, orders, pick) =>
     orders.length > 0 && bank(orders.splice(pick % orders.length, 1)[0], true),
   reverse: ({ run }, _, pick) => run("books", "undo", `payment-${1 + (pick % 8)}.1`, "--yes"),

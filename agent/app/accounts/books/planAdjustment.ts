@@ -4,6 +4,7 @@
  * @source docs/reference/bills.md, "Fees and adjustments"
  */
 
+import { isDeepStrictEqual } from "node:util";
 import type { Bill } from "../../../api/printed/bills.ts";
 import { type Adjustment, addAdjustment, readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
@@ -36,11 +37,16 @@ export type AdjustmentRequest = {
   readonly days?: Days | undefined;
 };
 
+export type AdjustmentPlan = LocalPlan<AdjustmentPreview> & {
+  /** True if the next bill has an adjustment with the same amount, text, bill and days. */
+  readonly isEnteredAgain: boolean;
+};
+
 /** @throws EntryError `ENTRY_INVALID` */
 export async function planAdjustment(
   accounting: Accounting,
   request: AdjustmentRequest,
-): Promise<LocalPlan<AdjustmentPreview>> {
+): Promise<AdjustmentPlan> {
   const { dataDirectory, issued, settings } = accounting;
   const date = todayOf(accounting);
   const { account, amount, isSale, forBill, days } = request;
@@ -78,9 +84,12 @@ export async function planAdjustment(
         msg`the tax rate changes on ${day}; enter one adjustment for the days before, and one for the rest`,
       );
 
-  const repeats = await repeatsOf(accounting, request);
-  const preview = { account, cents: centsOf(amount, settings), taxPercent, repeats };
-  return { preview, commit: () => commitAdjustment(accounting, adjustment) };
+  const equal = await waitingWithAmount(accounting, request);
+  const preview = { account, cents: centsOf(amount, settings), taxPercent, repeats: equal.length };
+  const isEnteredAgain = equal.some(
+    (one) => one.text === text && one.forBill === forBill && isDeepStrictEqual(one.days, days),
+  );
+  return { preview, isEnteredAgain, commit: () => commitAdjustment(accounting, adjustment) };
 }
 
 /** Reads the printed or the stored number of the bill that an adjustment corrects. @throws EntryError `ENTRY_INVALID` */
@@ -116,14 +125,14 @@ async function correctedEntry({ issued }: Accounting, account: string, number: n
 }
 
 /** Counts the equal adjustments that wait for the next bill. One that was undone has an opposite one. */
-async function repeatsOf(
+async function waitingWithAmount(
   { dataDirectory, issued }: Accounting,
   { account, amount }: AdjustmentRequest,
-): Promise<number> {
+): Promise<readonly Adjustment[]> {
   const own = (await readAdjustments(dataDirectory)).filter((one) => one.account === account);
   const waiting = await issued.unbilled(own);
-  const countOf = (wanted: bigint) => waiting.filter(({ microCoins }) => microCoins === `${wanted}`).length;
-  return Math.max(0, countOf(amount) - countOf(-amount));
+  const having = (wanted: bigint) => waiting.filter(({ microCoins }) => microCoins === `${wanted}`);
+  return having(amount).slice(having(-amount).length);
 }
 
 async function assertCorrectable(

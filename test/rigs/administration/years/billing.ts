@@ -83,6 +83,7 @@ export async function adjust(world: World): Promise<void> {
     "--text",
     "As agreed",
     "--yes",
+    "--again",
   ]);
   world.oracle.adjust(party, from, isCredit ? -cents : cents, world.today, day);
 }

@@ -110,21 +110,11 @@ export async function typePayment(
   const amount = decimal(cents);
   const words = {
     community: ["community", "payment", party.account, "--paid-in", amount, "--on", date],
-    street: [
-      "admin",
-      "payment",
-      "--account",
-      party.account,
-      "--paid-in",
-      amount,
-      "--reason",
-      date,
-      "--again",
-    ],
+    street: ["admin", "payment", "--account", party.account, "--paid-in", amount, "--reason", date],
     site: ["site", "book", amount, "--from", "cash", "--to", party.account, "--on", date],
   };
   // A street refuses a payment while an equal one waits for a block.
-  const { exit, error } = await attempt(world, [...words[kind], ...signing(world)]);
+  const { exit, error } = await attempt(world, [...words[kind], "--again", ...signing(world)]);
   if (exit !== 0 && !error.includes("SIGNING_REPEATED")) world.report("command", error);
 }
 
@@ -180,6 +170,7 @@ async function adjustInTwoTabs(world: World, party: Party): Promise<void> {
       "--text",
       "As agreed",
       "--yes",
+      "--again",
     ]);
     if (exit === 0) world.oracle.adjust(party, world.periods.at(-1)?.to ?? "", -cents, world.today);
     return exit;
