@@ -2,9 +2,10 @@
 import type { AdmissionView } from "../../api/joining.ts";
 import type { NoticeView } from "../../api/status.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
-import { isFormerMember } from "../../core/ledger/state/movedOut.ts";
+import { hasMovedOut, isFormerMember } from "../../core/ledger/state/movedOut.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import { type StreetFacts, streetStatus } from "./streetStatus.ts";
 
 export type AdmissionFacts = {
   readonly admission?: { view(ledger: AdmissionFacts["ledger"]): AdmissionView | null } | undefined;
@@ -30,12 +31,12 @@ export function admissionOf({ admission, ledger }: AdmissionFacts): AdmissionVie
 }
 
 /** Returns the one notice of a gateway that is not a member. */
-export function admissionNotices(facts: AdmissionFacts): readonly NoticeView[] {
-  if (facts.ledger.next.roster.byId.has(facts.enrolled.id)) return [];
-  if (isFormerMember(facts.ledger, facts.enrolled.id)) {
+export function admissionNotices(facts: AdmissionFacts & StreetFacts): readonly NoticeView[] {
+  if (hasMembershipEnded(facts)) {
     const { what, next } = CODES.MEMBERSHIP_ENDED;
     return [{ code: "MEMBERSHIP_ENDED", says: what, next }];
   }
+  if (facts.ledger.next.roster.byId.has(facts.enrolled.id)) return [];
 
   const { state, code: cause } = admissionOf(facts) ?? {};
   if (state === "accepted" || state === "voting")
@@ -47,13 +48,20 @@ export function admissionNotices(facts: AdmissionFacts): readonly NoticeView[] {
 
 /** Removes the findings that only follow from waiting for an admission, or from having left. */
 export function withoutEffectsOfWaiting<Found extends { readonly code: string }>(
-  facts: AdmissionFacts,
+  facts: AdmissionFacts & StreetFacts,
   found: readonly Found[],
 ): readonly Found[] {
   return isOutside(facts) ? found.filter(({ code }) => !OF_MEMBERS.test(code)) : found;
 }
 
 /** Returns true if this gateway waits for its admission, or has left. */
-export function isOutside(facts: AdmissionFacts): boolean {
-  return admissionOf(facts) !== null || isFormerMember(facts.ledger, facts.enrolled.id);
+export function isOutside(facts: AdmissionFacts & StreetFacts): boolean {
+  return admissionOf(facts) !== null || hasMembershipEnded(facts);
+}
+
+/** The neighbours can disconnect a removed gateway before it has its last block. It then only sees the blocks stop. */
+function hasMembershipEnded(facts: StreetFacts): boolean {
+  const { ledger, enrolled } = facts;
+  if (!hasMovedOut(ledger.state, enrolled.id)) return false;
+  return isFormerMember(ledger, enrolled.id) || streetStatus(facts).settlement.state === "no-quorum";
 }

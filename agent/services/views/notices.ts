@@ -35,6 +35,7 @@ import { type DisconnectionFacts, switchFaults } from "./disconnectionsView.ts";
 import { type MeteringPointFacts, meteringPointNotices } from "./meteringPointViews.ts";
 import { type MeterFacts, meterNotices } from "./meterNotices.ts";
 import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
+import type { StreetFacts } from "./streetStatus.ts";
 
 /** A connection to another program. It returns the code of a lasting failure, or null. */
 export type Integration = { fault(): Code | null };
@@ -44,6 +45,7 @@ export type NoticeFacts = MeteringPointFacts &
   ChangeFacts &
   DisconnectionFacts &
   AdmissionFacts &
+  StreetFacts &
   MeterFacts &
   OwnVoteFacts &
   NeighbourFacts & {

@@ -139,7 +139,9 @@ test("a reset needs the password and the name, and a membership that has ended o
     await withNeighbour(billed, "dep3", async (owner, data) => {
       assert.is(await owner.reset({ ...asked, doubts: ["membership"] }), "RESET_REFUSED");
       assert.is((await owner.get<HomesView>("homes")).hasLeft, false);
-      await sign("admin revoke dep3", 2);
+      // The neighbours disconnect it before it has its last block, so it learns the end when that block is overdue.
+      await sign("admin revoke dep3", 3);
+      assert.is((await owner.get<HomesView>("homes")).hasLeft, true);
       assert.is(await owner.reset(asked, "another password"), "PAGE_PASSWORD_WRONG");
       assert.is(await owner.reset({ ...asked, name: "dep2" }), "RESET_UNCONFIRMED");
       await writeFile(join(data, "grid-admin.sealed"), "key");
