@@ -23,8 +23,9 @@ const YEAR = /^(19|20)\d\d$/;
 const ANY_REFERENCE = /\bRF(?:[\s.-]?\d){12,15}/i;
 /** A question offers no more accounts than this. */
 const MAX_CANDIDATES = 8;
-/** A payment of more than this multiple of the newest bill may be for something else, such as the rent. */
+/** A payment above both this multiple of the newest bill and this amount may be for something else, such as the rent. */
 const MAX_OVERPAYMENT = 2n;
+const MAX_ADVANCE = 100_000_000n;
 
 export type AccountMatch = { readonly purpose: Purpose } & (
   | { readonly kind: "certain"; readonly reason: Exclude<BookReason, "answer">; readonly account: string }
@@ -114,7 +115,8 @@ function byNumber(row: StatementRow, purpose: Purpose, named: readonly string[],
     wordsOf(row.reference).every((word) => isExpectedWord(word) || names.has(word)) &&
     numbers.every((one) => one === number || YEAR.test(one));
   const amount = row.amount ?? 0n;
-  const fitsBill = amount <= 0n || account.openBills.some((bill) => amount <= MAX_OVERPAYMENT * bill.amount);
+  const fitsBill =
+    amount <= MAX_ADVANCE || account.openBills.some((bill) => amount <= MAX_OVERPAYMENT * bill.amount);
   const isConfirmed =
     account.openBills.some((bill) => bill.amount === row.amount) ||
     (isNamed && purpose.isEnergy) ||

@@ -48,9 +48,9 @@ test("a number is certain only with further evidence", () =>
     [{ reference: "Strom 0001 2026" }, "account-number 0001"],
     [{ reference: "Strom 0001 X" }, "account-number 0001"],
     [{ reference: "Strom 0001 4711" }, "number-only 0001"],
-    [{ reference: "0005 Specimen", payer: "" }, "account-number 0005"],
-    [{ reference: "0005 Holding", payer: "Holding" }, "account-number 0005"],
-    [{ reference: "Dezember 2026", payer: "Ben Sample", amount: -1n }, "account-number 2026"],
+    [{ reference: "0001 Müller", payer: "" }, "account-number 0001"],
+    [{ reference: "0001 Holding", payer: "Holding" }, "account-number 0001"],
+    [{ reference: "Dezember 2026", payer: "Ben Sample" }, "account-number 2026"],
     [{ reference: "Strom Keller 0001" }, "number-only 0001"],
     [{ reference: "Keller 0001", amount: -1n, isReturn: true }, "account-number 0001"],
     [{ reference: "Keller 0001", amount: -1n, originalAmount: 1n }, "account-number 0001"],
@@ -59,15 +59,28 @@ test("a number is certain only with further evidence", () =>
     [{ reference: "Miete 0001", payer: "Ada Specimen" }, "other-purpose 0001 0005"],
   ]));
 
-test("a number alone is a question if the amount is far above the bill, as the rent is", () =>
+test("a number alone is a question if the amount is far above the bill, as the rent is", () => {
   assertMatches([
-    [{ reference: "0005 March", amount: 94_220_000n }, "account-number 0005"],
-    [{ reference: "0005 March", amount: 94_230_000n }, "number-only 0005"],
     [{ reference: "0005 March", payer: "Ada Specimen", amount: 750_000_000n }, "number-only 0005"],
     [{ reference: "Strom 0005", amount: 750_000_000n }, "account-number 0005"],
-    [{ reference: "0001 March" }, "number-only 0001"],
-    [{ reference: "0006 March" }, "number-only 0006"],
-  ]));
+    [{ reference: "0001 March", amount: 100_000_000n }, "account-number 0001"],
+    [{ reference: "0001 March", amount: 100_010_000n }, "number-only 0001"],
+  ]);
+  assertMatches(
+    [
+      [{ reference: "0001 March", amount: 400_000_000n }, "account-number 0001"],
+      [{ reference: "0001 March", amount: 400_010_000n }, "number-only 0001"],
+    ],
+    [
+      {
+        ...TERMS.accounts[0],
+        numbers: ["0001"],
+        id: "0001",
+        openBills: [{ number: "1", amount: 200_000_000n }],
+      },
+    ],
+  );
+});
 
 test("digits in a word, an IBAN or the bank's details are no certain number", () =>
   assertMatches([

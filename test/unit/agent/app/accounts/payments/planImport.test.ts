@@ -11,6 +11,7 @@ import {
   planOf,
   referenceOf,
   refusalOf,
+  TERMS,
   transactionOf,
 } from "../../../../../support/accounts/bankFiles.ts";
 
@@ -103,15 +104,17 @@ test("a payment can be returned only once", () => {
 });
 
 test("one statement gives the same payments in five formats, and none of them is booked after another", () => {
-  const earlier = planOf(bankFile("ing.csv")).bookings;
+  const openBills = [{ number: "1", amount: 1_000_000_000n }];
+  const accounts = TERMS.accounts.map((one) => (one.id === "0005" ? { ...one, openBills } : one));
+  const earlier = planOf(bankFile("ing.csv"), { accounts }).bookings;
   for (const name of SAME_STATEMENT) {
     assert.equal(
-      outcomes(bankFile(name)),
+      outcomes(bankFile(name), { accounts }),
       ["payment 0001 61.50", "payment 0005 1234.56", "skipped no-account", "bounced 0001 -61.50"],
       name,
     );
     assert.equal(
-      outcomes(bankFile(name), { earlier }),
+      outcomes(bankFile(name), { accounts, earlier }),
       ["already 0001", "already 0005", "skipped no-account", "already 0001"],
       name,
     );
