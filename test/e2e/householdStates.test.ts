@@ -367,6 +367,7 @@ test("an entry for a gap shows no closing reading, because the meter may have be
   const proof = (cause: string) => ({
     line: { ...LINE, reference: "1-1-c0", kind: "correction", counterparty: null, late: { ...late, cause } },
     meters: [{ role: "consumption", startWh: [11_000], endWh: [18_500] }],
+    publicKeys: [],
   });
   const act = async (tab: Tab) => {
     await tab.page.route("**/proofs/*", (route) =>

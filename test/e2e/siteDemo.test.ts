@@ -29,7 +29,7 @@ test("its gateway opens the generated ledger, accepts a payment from the command
       const first = await pay();
       const second = await pay();
       assert.equal([first.code, first.stderr, second.code], [0, "", 75]);
-      assert.match(second.stderr, /SIGNING_REPEATED.* already has a payment/s);
+      assert.match(second.stderr, /already has a payment.*SIGNING_REPEATED/s);
     } finally {
       demo.kill("SIGINT");
     }

@@ -113,7 +113,7 @@ test("the cashier can book only payments, up to the daily limit and until the ri
   withBilledHouse(async ({ ok, run, code, past, directory, until, file }) => {
     const keys = join(directory, "cashier");
     const outcome = async (words: string) => {
-      await ok(`site book ${words} --cashier-keys ${keys}`);
+      await ok(`site book ${words} --again --cashier-keys ${keys}`);
       return (await past.settle(1)).body.transactions.at(-1)?.refusal;
     };
     await ok(`site cashier --keys ${keys} --daily 50`);
@@ -144,7 +144,10 @@ test("the cashier can book only payments, up to the daily limit and until the ri
     assert.is(await code(`site pay ${list} --cashier-keys ${keys}`), "BANK_ANSWER");
     await ok("site cashier --none");
     assert.is(await outcome("1 --from cash --to 2"), "TRANSACTION_OTHER_KEY");
-    assert.is(await code(`site book 1 --from cash --to 2 --cashier-keys ${keys}`), "ADMIN_KEYS_OTHER");
+    assert.is(
+      await code(`site book 1 --from cash --to 2 --again --cashier-keys ${keys}`),
+      "ADMIN_KEYS_OTHER",
+    );
     assert.is(past.state.money.issued, 51_000_000n);
   }));
 

@@ -263,7 +263,7 @@ test("an adjustment that is entered twice needs --again, unless the first was un
     await adjust("Meter");
     await undoLast();
     assert.is((await adjust("Meter")).error, "");
-    assert.match((await adjust("Meter")).error, /SIGNING_REPEATED.*--again/s);
+    assert.match((await adjust("Meter")).error, /add --again.*SIGNING_REPEATED/s);
 
     for (const words of [["Meter", "--again"], ["Cable"]]) {
       const { exit, error } = await adjust(...words);
@@ -279,7 +279,7 @@ test("a community's payment that is entered twice needs --again", () =>
     await pay();
     const once = await entries();
 
-    assert.match((await pay()).error, /SIGNING_REPEATED.*--again/s);
+    assert.match((await pay()).error, /add --again.*SIGNING_REPEATED/s);
     assert.is(await entries(), once);
     await pay("--again");
     assert.is(await entries(), once + 1);

@@ -19,7 +19,7 @@ test("a terminal is asked about each weak match, except with --yes", () =>
     const planPayments = () => ({ preview: null, stepTexts: () => [], commit: async () => [] });
     const accounting = {
       dataDirectory,
-      settings: { changes: [], currency: TERMS.currency } as never,
+      settings: { changes: [], issuer: "", currency: TERMS.currency } as never,
       importTerms: async () => TERMS,
       planPayments,
     };
