@@ -11,6 +11,7 @@ import { openStore } from "../../adapters/store/levelStore.ts";
 import { confirmTreasurer } from "../../app/accounts/treasury/confirmTreasurer.ts";
 import { revisionsOf } from "../../app/accounts/treasury/revisions.ts";
 import { StoredAccounts } from "../../app/accounts/treasury/storedAccounts.ts";
+import { newBackupCode } from "../../app/backup/backupCodeFile.ts";
 import { genesisPath } from "../../app/founding/ownGateway.ts";
 import { newTariffStreet, planTariff } from "../../app/prices/planTariff.ts";
 import type { PlayPlan } from "../../cli/shared/dependencies.ts";
@@ -68,6 +69,9 @@ export async function createStreet(
   const [own] = street.places as readonly [GatewayPlace];
   const [enrolment] = street.members as readonly [Enrolment];
   await writeFile(join(own.directory, ENROLMENT_FILE_NAME), encode(cborEnrolment(enrolment)));
+
+  // Without a backup code, the visitor's home would warn after a day that it makes no copy.
+  await newBackupCode(own.directory);
   return { ...street, own, calendar };
 }
 
