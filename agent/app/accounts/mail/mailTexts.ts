@@ -5,6 +5,7 @@ import type { OpenItem } from "../../../api/printed/books.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { inGroupsOfFour } from "../../../input/bankIdentifiers.ts";
 import { billMessages } from "../bills/billMessages.ts";
+import { suppliedSpan } from "../bills/suppliedSpan.ts";
 import { contentOf, type Fact } from "../document/billContent.ts";
 import { type BillDocument, openCents } from "../document/billDocument.ts";
 import { accountHolderOf } from "../document/paymentTerms.ts";
@@ -56,17 +57,16 @@ export const MAIL_TEXTS = { en: EN, de: DE } as const;
 export function billMailText(bill: BillDocument, isPaid: boolean): MailText {
   const { w, name, issuer, payment } = contentOf(bill);
   const t = MAIL_TEXTS[bill.style.language];
+  const period = w.span(suppliedSpan({ ...bill, stays: bill.places }));
   const text = paragraphs([
     t.greeting(bill.letter.name),
-    [t.attached(w.span(bill)), bill.replaces ? t.replaces(w.numbered(bill.replaces.number)) : ""]
-      .join(" ")
-      .trim(),
+    [t.attached(period), bill.replaces ? t.replaces(w.numbered(bill.replaces.number)) : ""].join(" ").trim(),
     ...(isPaid
       ? [openCents(bill) < 0 ? t.paidOut : t.paid]
       : [payment?.text ?? "", factLines(payment?.facts ?? [])]),
     [t.closing, ...issuer].join("\n"),
   ]);
-  return { subject: `${name}, ${w.span(bill)}`, text };
+  return { subject: `${name}, ${period}`, text };
 }
 
 /**

@@ -4,6 +4,7 @@ import * as assert from "uvu/assert";
 import { documentOf } from "../../../../../../agent/app/accounts/bills/documentOf.ts";
 import { centsOf } from "../../../../../../agent/app/accounts/bills/figures.ts";
 import { recordsByAccount } from "../../../../../../agent/app/accounts/books/accountRecords.ts";
+import { billMailText } from "../../../../../../agent/app/accounts/mail/mailTexts.ts";
 import { planMail } from "../../../../../../agent/app/accounts/mail/planMail.ts";
 import { DAY_MS } from "../../../../../../agent/core/units.ts";
 import { withAccountsFolder } from "../../../../../support/accounts/accountsFolder.ts";
@@ -112,6 +113,14 @@ test("each bill but the house's is listed with what it still asks for", () => {
       );
     },
   );
+});
+
+test("a message names only the days of its recipient's tenancy", () => {
+  const bill = billOf(1);
+  const { fromMs } = bill.figures;
+  const stays = [{ point: "flat", fromMs: fromMs + 9 * DAY_MS, toMs: fromMs + 20 * DAY_MS }];
+  const { subject, text } = billMailText(documentOf({ ...bill, figures: { ...bill.figures, stays } }), false);
+  for (const written of [subject, text]) assert.match(written, /\b10\b.*\b20\b/);
 });
 
 test("a bill is sent again after a refusal, and otherwise only on request", () =>
