@@ -7,9 +7,9 @@ import { EntryError } from "../../app/accounts/entryError.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { AGAIN_OPTION, refuseRepeatedEntry } from "../shared/options/repeatedEntry.ts";
 import { withSession } from "./accountsSession.ts";
 import { amountOption, dayOption, namedAccount } from "./optionValues.ts";
-import { AGAIN_OPTION, refuseRepeatedEntry } from "./repeatedEntry.ts";
 import {
   type AccountsFlags,
   centsText,

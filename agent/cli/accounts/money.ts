@@ -13,6 +13,7 @@ import { isNamedAccount } from "../../core/market/accounts.ts";
 import { type AccountStep, CASH } from "../../core/site/accountSteps.ts";
 import { microCoins } from "../../core/units.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
+import { AGAIN_OPTION, refuseRepeatedEntry } from "../shared/options/repeatedEntry.ts";
 import { figureTable } from "../shared/terminal/text.ts";
 import {
   type AccountsSession,
@@ -29,7 +30,6 @@ import {
   periodOptions,
   withSettledPeriod,
 } from "./optionValues.ts";
-import { AGAIN_OPTION, refuseRepeatedEntry } from "./repeatedEntry.ts";
 import { type AccountsFlags, partyText, type Session, warn } from "./session.ts";
 import { warnOfDifferences } from "./warnOfDifferences.ts";
 

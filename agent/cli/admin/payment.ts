@@ -18,8 +18,8 @@ import { isMemberId, shortName } from "../../core/membership/address.ts";
 import { type MicroCoins, microCoins } from "../../core/units.ts";
 import { thousandsWarnings } from "../../input/numberTypo.ts";
 import { minorDigits } from "../../input/writtenAmount.ts";
-import { AGAIN_OPTION, refuseRepeatedEntry } from "../accounts/repeatedEntry.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
+import { AGAIN_OPTION, refuseRepeatedEntry } from "../shared/options/repeatedEntry.ts";
 import { coinsOption, wholeNumber } from "../shared/options/values.ts";
 import {
   type AdminFlags,

@@ -1,6 +1,6 @@
 /** Keeps a command that is run twice from changing an account twice. */
 
-import { AppError } from "../../app/failures/appError.ts";
+import { AppError } from "../../../app/failures/appError.ts";
 
 export const AGAIN_OPTION = ["--again", "record it although the account has an equal one"] as const;
 
