@@ -58,11 +58,12 @@ export const GROUPS: readonly Group[] = [
     files: /^integration\/deploy\/(deb|installed|installer|regionDeb)\.test/,
   },
   {
-    // HyperDHT has timers of its own, so this file waits for more than a minute although it computes little.
-    name: "automatic connections",
+    // HyperDHT and the event stream have timers of their own, so these files wait although they compute little.
+    name: "real timers",
     tier: "full",
     needs: "loopback",
-    files: /^integration\/adapters\/transport\/autoConnect\.test/,
+    files:
+      /^integration\/(adapters\/transport\/autoConnect|founding\/automaticInvitations|page\/liveEvents)\.test/,
   },
   { name: "short runs of rigs", tier: "full", needs: "loopback", files: /^integration\/rigs\/short\// },
   {
