@@ -14,7 +14,7 @@ import type { Counter } from "./counterWatch.ts";
 import type { Coverage, Gap } from "./coverage.ts";
 import { hasFallen, type Registers } from "./energy.ts";
 import { isNeverRead } from "./generatorBase.ts";
-import type { WatchTerms } from "./observations.ts";
+import { HOURS_PER_DAY, intervalHours, type WatchTerms } from "./observations.ts";
 import { type CatchUpToSign, catchUpOf } from "./pendingCatchUps.ts";
 import type { CountedBoundary } from "./periodicCounters.ts";
 import type { BoundaryTerms } from "./statedBoundary.ts";
@@ -76,11 +76,31 @@ export function placeSwap(
   // Otherwise the swap is still to come, and a mistyped final reading must not be settled as energy.
   const mostWh = known.believedWh * BigInt(Math.max(1, known.boundary - counter.at));
   const lostWh = continues(counter.registers, oldEnd, wh(mostWh)) ? null : lostAtBaseline(reported, known);
-  if (lostWh === null)
+  const isCounted = lostWh !== null || (coverage.gaps.length === 0 && wasUnnoticed(reported, counter, known));
+  if (!isCounted)
     return risesBeyond(counter.registers, oldEnd, mostWh) ? null : { swap: reported, doneIn: null };
 
-  // The ledger already counts this generator's new meter, so the swap may change only the serial number.
-  return { swap: { meter, oldEnd: counter.registers, newStart: counter.registers }, doneIn: null, lostWh };
+  // The ledger already counts the new meter, so the swap may change only the serial number.
+  const swap = { meter, oldEnd: counter.registers, newStart: counter.registers };
+  return { swap, doneIn: null, ...(lostWh !== null && { lostWh }) };
+}
+
+/**
+ * Returns true if both meters showed nearly the same, and the counter has since passed the old one's final registers.
+ * The limit of a day at the connection's rating keeps two readings of 0 from passing for such a swap.
+ */
+function wasUnnoticed(
+  { oldEnd, newStart }: ReportedSwap,
+  { registers }: Counter,
+  terms: WatchTerms,
+): boolean {
+  const dayWh = terms.ratedWh * BigInt(Math.ceil(HOURS_PER_DAY / intervalHours(terms)));
+  return (
+    !risesBeyond(oldEnd, newStart, terms.ratedWh) &&
+    !risesBeyond(newStart, oldEnd, terms.ratedWh) &&
+    risesBeyond(oldEnd, registers, 0n) &&
+    continues(newStart, registers, wh(dayWh))
+  );
 }
 
 /** Returns what both meters counted around a generator's newest baseline, or null unless the swap explains it. */

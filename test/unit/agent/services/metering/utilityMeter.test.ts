@@ -52,6 +52,27 @@ swapped(
   },
 );
 
+for (const newStart of [1_000_400, 1_000_450, 1_000_500])
+  swapped(`changes only the serial number if the readings have continued with ${newStart} Wh`, async () => {
+    const street = await home();
+    street.meter("a").registers = [newStart, 1_000_000];
+    await street.pass(10, DRAWS);
+    assert.is(await street.tellSwap("a", 0, OLD_END, [0, 0]), "SWAP_BELOW_LAST");
+    assert.is(await street.tellSwap("a", 0, [0, 0], [0, 0]), "SWAP_BELOW_LAST");
+    assert.is(await street.tellSwap("a", 0, OLD_END, [newStart, 1_000_000]), "accept");
+
+    await street.pass(4, DRAWS);
+    assert.is(street.standing("a").consumed, street.meter("a").registers[0] - 1_000_000);
+    assert.equal([street.next.roster.members[0]?.meters[0]?.serial, street.notices("a")], ["new-a", []]);
+  });
+
+swapped("is refused with a closing reading of 0, which would give up the time before the reset", async () => {
+  const street = await home();
+  street.meter("a").registers = [0, 0];
+  await street.pass(6, DRAWS);
+  assert.is(await street.tellSwap("a", 0, [0, 0], [0, 0]), "SWAP_BELOW_LAST");
+});
+
 swapped("is refused when the old meter's end continues nothing", async () => {
   const street = await home();
   assert.is(await street.tellSwap("a", 0, [10_004_500, 1_000_000], [0, 0]), "SWAP_RANGE");
