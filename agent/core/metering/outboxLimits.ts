@@ -4,6 +4,8 @@
 export const MAX_PENDING_READINGS = 4_096;
 /** Enough for the maximum number of pending readings at 700 bytes each. */
 export const MAX_PENDING_BYTES = 3_145_728;
+/** Only a catch-up reading may take the last place, because all other readings may be waiting for it. */
+export const CATCH_UP_PLACES = 1;
 /** The space that a pending reading takes in the outbox beyond its own bytes. */
 const ENTRY_OVERHEAD_BYTES = 48;
 

@@ -1,6 +1,6 @@
 /** Warns before the outbox is full, because the energy of the intervals after that can no longer be traded. */
 
-import { freePlaces } from "../../core/metering/outboxLimits.ts";
+import { CATCH_UP_PLACES, freePlaces } from "../../core/metering/outboxLimits.ts";
 import { spanText } from "../../core/spanText.ts";
 import type { OutboxEntry } from "../../ports/outbox.ts";
 import { type FoundFault, fault } from "./fault.ts";
@@ -15,7 +15,7 @@ const FILLING_SHARE = 0.75;
  */
 export function outboxFaults(pending: readonly OutboxEntry[], readingEveryMs: number): readonly FoundFault[] {
   const free = freePlaces(pending);
-  if (free === 0) return [fault("OUTBOX_FULL", "error")];
+  if (free <= CATCH_UP_PLACES) return [fault("OUTBOX_FULL", "error")];
   if (pending.length < FILLING_SHARE * (pending.length + free)) return [];
 
   const says = `${pending.length} readings are waiting for a block, and the outbox will be full in about ${spanText(free * readingEveryMs)}. The energy after that is settled late, and is not traded.`;

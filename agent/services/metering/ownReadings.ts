@@ -6,6 +6,7 @@ import { Turns } from "../../base/turns.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
+import { CATCH_UP_PLACES, freePlaces } from "../../core/metering/outboxLimits.ts";
 import {
   encodeReading,
   type Reading,
@@ -26,7 +27,7 @@ export type ReadingDraft = Pick<Reading, "interval" | "time" | "content">;
 export type OwnReadings = {
   /**
    * Signs a reading and stores it durably. Returns null if this gateway may have signed the interval before
-   * it lost its disk.
+   * it lost its disk, or if the outbox has room only for a catch-up reading.
    *
    * @throws JournalError from the outbox; after `JOURNAL_FULL`, the reading is neither stored nor published
    */
@@ -88,7 +89,7 @@ export function readingsByMember({
   const signAll = async (all: readonly Request[]): Promise<void> => {
     const signed: (readonly [Request, SignedReading])[] = [];
     for (const request of all) {
-      if (heard.withholds(request.draft)) {
+      if (takesReservedPlace(request.draft, outbox, signed.length) || heard.withholds(request.draft)) {
         request.resolve(null);
         continue;
       }
@@ -146,4 +147,9 @@ export function outboxOf(outbox: Pick<Outbox, "pending">, member: MemberId): Pic
 /** Returns the readings in the outbox, in the order in which they were signed. */
 export function pendingIn(outbox: Pick<Outbox, "pending">): readonly SignedReading[] {
   return outbox.pending().flatMap((entry) => outboxReading(entry) ?? []);
+}
+
+/** @param earlier the number of readings that are about to be appended before this one */
+function takesReservedPlace({ content }: ReadingDraft, outbox: Outbox, earlier: number): boolean {
+  return content.kind !== "spanning" && freePlaces(outbox.pending()) - earlier <= CATCH_UP_PLACES;
 }

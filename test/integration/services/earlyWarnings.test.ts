@@ -90,7 +90,7 @@ test("the status tells a nearly full and a full outbox from one that has just be
 
   assert.equal(await codesWith(3_071), []);
   assert.equal(await codesWith(3_072), ["warning OUTBOX_FILLING"]);
-  assert.equal(await codesWith(4_096), ["error OUTBOX_FULL"]);
+  assert.equal(await codesWith(4_095), ["error OUTBOX_FULL"]);
   pending.clear();
   assert.equal(await codes(), []);
 });

@@ -237,6 +237,24 @@ test("sends no catch-up reading where registers were reset, while the clock is n
   assert.equal(stopped.told, []);
 });
 
+test("an outbox that has filled after a restart still takes the catch-up reading for which its readings wait", async () => {
+  const { clock, commit, disk, readings, service, told } = await world();
+  await commit([[stated(0, 0)], [], [], [], []]);
+  for (let sequence = 2; sequence <= 4_095; sequence++)
+    disk.pending.set(sequence, { sequence, bytes: new Uint8Array(1) });
+  disk.nextSequence = 4_096;
+  for (const steps of [3, 4])
+    await readings.sign({ interval: at(steps), time: "synchronised", content: contentOf(steps) });
+
+  clock.stepWall(20 * 86_400_000);
+  service.start();
+  await clock.advance(1);
+  assert.equal(
+    told.map(({ reading }) => [reading.content.kind, reading.interval]),
+    [["spanning", at(2)]],
+  );
+});
+
 test("waits when the outbox is full, and reports any other failure of it", async () => {
   const failing = (error: Error) => (outbox: Outbox) => ({ ...outbox, append: () => Promise.reject(error) });
   const full = await world(failing(new JournalError("JOURNAL_FULL")));
