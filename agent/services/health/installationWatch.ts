@@ -91,12 +91,10 @@ export class InstallationWatch {
 
   /**
    * Returns an open mismatch for each confirmed finding that affects the counted energy. Its factor of 0 says that the
-   * amount is not known. Without a trusted clock, its start is not known either, so it is listed only afterwards.
+   * amount is not known. Its start follows the clock as it is now.
    */
   mismatches(): readonly CounterMismatch[] {
     const { meters, clock } = this.#modules;
-    if (clock.trust() === "unsynchronised") return [];
-
     const offsetMs = clock.nowMs() - clock.monotonicMs();
     return meters().flatMap(({ meter, place }) =>
       this.#findingsOf(meter)

@@ -31,7 +31,7 @@ export type MismatchSharingModules = MemberRecordModules & {
   readonly intervalMs: number;
   readonly store: MismatchReportStore;
   readonly transport: Pick<Transport, "mismatchChannel">;
-  readonly clock: Pick<Clock, "nowMs">;
+  readonly clock: Pick<Clock, "nowMs" | "trust">;
   readonly logger: Pick<Logger, "warn">;
 };
 
@@ -55,6 +55,9 @@ export function mismatchSharing(modules: MismatchSharingModules): MemberRecordSh
     signBytes: mismatchSignBytes,
     validate: validateMismatchReport,
     next: (last) => {
+      // A reported time stays, and a wrong one would hold the wrong bills.
+      if (clock.trust() === "unsynchronised") return null;
+
       const reported = last?.periods ?? [];
       const periods = periodsToReport(mismatches(), reported, { nowMs: clock.nowMs(), intervalMs });
       return areSamePeriods(periods, reported) ? null : { periods };

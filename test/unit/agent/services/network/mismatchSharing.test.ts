@@ -221,4 +221,23 @@ test("a release without the protocol is asked three times, and again after six h
   assert.equal(street.storedAt("b"), [REPORTED]);
 });
 
+for (const errorMs of [-1_000 * HOUR, 1_000 * HOUR])
+  test(`a clock that is not trusted and ${errorMs / HOUR} hours off does not end a period after a restart`, async () => {
+    const street = new Street();
+    street.own.a = [OPEN];
+    const first = street.start("a");
+    await street.clock.advance(MINUTE);
+    await first.stop();
+
+    street.own.a = [];
+    street.clock.stepWall(errorMs);
+    street.clock.setTrust("unsynchronised");
+    street.start("a");
+    await street.clock.advance(MINUTE);
+    street.clock.stepWall(-errorMs);
+    street.clock.setTrust("synchronised");
+    await street.clock.advance(MINUTE);
+    assert.equal(street.storedAt("a"), [{ ...REPORTED, to: Math.ceil(street.clock.nowMs() / QUARTER) }]);
+  });
+
 test.run();
