@@ -21,6 +21,7 @@ import { type MeteredMeter, maySleep } from "./meterReader.ts";
 const MAX_SAMPLES = 100 * MAX_PENDING_READINGS;
 /** The numbers of a sample: its monotonic time, its resolution, its power and two registers. NaN stands for none. */
 const FIELDS = 5;
+const POWER = 2;
 
 /** What the meters showed at a boundary, and the time of that boundary on the monotonic clock. */
 export type BoundaryAnswers = {
@@ -111,10 +112,15 @@ export class UndatedSamples {
   #sampleAt(series: Series, boundaryMs: number, offsetMs: number): ReadMeter {
     const { metered, numbers, count, reason } = series;
     const { role } = metered;
-    const start = nearest(series, boundaryMs) * FIELDS;
+    const sample = nearest(series, boundaryMs);
+    const start = sample * FIELDS;
     const [atMs = 0, resolutionMilliWh = 0, powerW = 0, ...counted] = numbers.subarray(start, start + FIELDS);
     if (count === 0 || Math.abs(atMs - boundaryMs) > this.everyMs)
       return { kind: "failed", role, reason, raw: [] };
+
+    // A meter may net a power that swings around zero, so one value of it is no evidence against a counter that rests.
+    const powers = powersOf(series, nearest(series, boundaryMs - this.#intervalMs), sample);
+    const hasSwung = powers.some((one) => one < 0) && powers.some((one) => one > 0);
 
     return {
       kind: "sampled",
@@ -122,7 +128,7 @@ export class UndatedSamples {
       takenAtMs: unixMs(Math.round(atMs + offsetMs)),
       registers: counted.slice(0, registerCount(role)).map((value) => wh(BigInt(value || 0))),
       ...(role === "grid" && Number.isNaN(counted[EXPORT]) && { lacksExport: true }),
-      activePowerW: Number.isNaN(powerW) ? null : powerW,
+      activePowerW: Number.isNaN(powerW) || hasSwung ? null : powerW,
       resolutionMilliWh,
       isYield: maySleep(metered),
       frames: [],
@@ -133,6 +139,10 @@ export class UndatedSamples {
 
 function timeOf({ numbers }: Series, sample: number): number {
   return numbers[sample * FIELDS] ?? 0;
+}
+
+function powersOf({ numbers }: Series, first: number, last: number): Float64Array {
+  return numbers.subarray(first * FIELDS, (last + 1) * FIELDS).filter((_, at) => at % FIELDS === POWER);
 }
 
 /** Finds the sample that is closest to a moment, by bisection. */

@@ -134,6 +134,31 @@ clocks("samples from before a closing of the gap are not taken for a reset", asy
   assert.not.ok(log.events.some(({ event }) => event === "meter.doubted"));
 });
 
+clocks("a meter that nets a swinging power is not taken for one that stands still", async () => {
+  const readingsIf = async (powerAt: (sample: number) => number) => {
+    const street = new MeteredStreet({ a: ["grid"] }, { intervalMs: 900_000, timeLapse: 1 });
+    let samples = 0;
+    Object.defineProperty(street.meter("a"), "powerW", { get: () => powerAt(samples++) });
+    street.clock.setTrust("unsynchronised");
+    await street.start();
+    await street.pass(3);
+    street.clock.setTrust("synchronised");
+    await street.clock.advance(10_000);
+    const readings = street.home("a").run?.readings.pending() ?? [];
+    return readings.map(({ reading: { content } }) =>
+      content.kind === "missing" ? content.reason : content.kind,
+    );
+  };
+
+  // A battery holds the mean at zero, and the samples at the boundaries happen to show import.
+  assert.equal(await readingsIf((sample) => (sample % 10 === 0 ? -2_700 : 300)), [
+    "measured",
+    "measured",
+    "measured",
+  ]);
+  assert.equal(await readingsIf(() => 300), ["counter-stuck", "counter-stuck", "counter-stuck"]);
+});
+
 clocks("the meters of a site are read only once in an interval, whatever the clock", async () => {
   const world = await meterFor(false, undefined, { point: "flat" });
   assert.is(world.consumption.sampledAtMs.length, 5);
