@@ -17,8 +17,7 @@ import { type LastSample, MeterReader } from "./meterReader.ts";
 import { sampledMeter } from "./meterRegisters.ts";
 import { MeterSerials } from "./meterSerials.ts";
 import { OwnCounters } from "./ownCounters.ts";
-import type { IsSignable } from "./signableIntervals.ts";
-import { type BoundaryAnswers, UndatedSamples } from "./undatedSamples.ts";
+import { type BoundaryRead, UndatedMetering } from "./undatedMetering.ts";
 
 /** Reads the meters at interval boundaries, and follows their swaps and resets. */
 export class MeteringService {
@@ -28,13 +27,13 @@ export class MeteringService {
   readonly #reader: MeterReader;
   readonly #counters: OwnCounters;
   readonly #signer: IntervalSigner;
+  readonly #undated: UndatedMetering;
   /** The latest boundary, or null while the clock is not trusted. */
   #start: Boundary | null = null;
   #resets: readonly CountedBoundary[];
   /** The meter swaps in intervals that have not been signed yet. */
   #swaps: readonly Omit<MeterSwap, "oldEnd">[] = [];
   #cancel: Cancel = () => {};
-  #hasUndatedSamples = false;
   #isStopped = false;
 
   constructor(options: MeteringOptions, modules: MeteringModules) {
@@ -51,6 +50,14 @@ export class MeteringService {
       serials: this.#serials,
       hasSwapIn: (interval) => this.#swaps.some((swap) => swap.interval === interval),
     });
+    this.#undated = new UndatedMetering(options, {
+      ...modules,
+      reader: this.#reader,
+      nextBoundary: () => this.#nextBoundary(),
+      hasSwaps: () => this.#swaps.length > 0,
+      passBoundary: (read, trust) => this.#passBoundary(read, trust),
+      onFault: (error) => this.#fail(error),
+    });
   }
 
   /** Starts at the next boundary, but not before the first interval of the genesis. */
@@ -63,12 +70,13 @@ export class MeteringService {
     this.#isStopped = true;
     this.#reader.stop();
     this.#signer.stop();
+    this.#undated.stop();
     this.#cancel();
   }
 
   /** True from the first sample without a trusted clock until the readings of that time are signed. */
   get hasUndatedSamples(): boolean {
-    return this.#hasUndatedSamples;
+    return this.#undated.hasSamples;
   }
 
   /** Returns the latest result of each meter, in enrolment order. */
@@ -175,7 +183,10 @@ export class MeteringService {
 
   #scheduleBoundary(boundary: IntervalIndex): void {
     if (this.#isStopped) return;
-    if (this.#isUndated()) return void this.#meterUndated().catch((error: unknown) => this.#fail(error));
+    if (this.#undated.isNeeded()) {
+      this.#start = null;
+      return this.#undated.start(() => this.#scheduleBoundary(this.#nextBoundary()));
+    }
 
     const { clock } = this.#modules;
     const { intervalMs } = this.#options.genesis;
@@ -210,66 +221,8 @@ export class MeteringService {
     this.#scheduleBoundary(this.#nextBoundary());
   }
 
-  /**
-   * Returns true while samples must be kept until the clock can date them. The bus of a site cannot be read so often,
-   * and a meter that sends its counters at fixed times has none in between.
-   */
-  #isUndated(): boolean {
-    const { clock, meters } = this.#modules;
-    const isHome = meters.some(({ point }) => point === undefined);
-    return clock.trust() === "unsynchronised" && isHome && !this.#reader.schedule.hasPeriodicMeter;
-  }
-
-  /** Keeps samples until the clock is trusted, and then signs what a trusted clock would have let it sign. */
-  async #meterUndated(): Promise<void> {
-    const { clock, meters, logger } = this.#modules;
-    const samples = new UndatedSamples(meters, this.#options.genesis.intervalMs, clock);
-    const terms = this.#options.counters.terms(this.#nextBoundary());
-    // The neighbours will have closed these intervals by the time at which they are signed.
-    const isSignable = this.#options.signableIntervals();
-    this.#start = null;
-    this.#hasUndatedSamples = true;
-    logger.warn("reading.withheld", { clock: clock.trust() });
-
-    while (this.#isUndated() && !this.#isStopped) {
-      samples
-        .take((metered, place, before) => this.#reader.readOne(metered, place, before, terms))
-        .catch((error: unknown) => this.#fail(error));
-      await new Promise<void>((resolve) => {
-        this.#cancel = clock.after(samples.everyMs, resolve);
-      });
-    }
-
-    await this.#passDated(samples.boundaries(), isSignable);
-    this.#hasUndatedSamples = false;
-    this.#scheduleBoundary(this.#nextBoundary());
-  }
-
-  /** Passes the boundaries that the clock has just dated, unless their dates are in doubt. */
-  async #passDated(dated: readonly BoundaryAnswers[], isSignable: IsSignable): Promise<void> {
-    const { counters, signableIntervals } = this.#options;
-    const trust = this.#modules.clock.trust();
-    const [first] = dated;
-    if (first === undefined || trust === "unsynchronised" || this.#reader.schedule.hasPeriodicMeter) return;
-
-    // A clock that puts the first sample or the present into a time that was already closed or signed is behind.
-    if (!isSignable(first.boundary) || !signableIntervals()(this.#nextBoundary()))
-      return this.#modules.logger.warn("reading.out-of-order", { interval: first.boundary });
-
-    // The GridAdmin may have closed a part of the gap, and earlier samples would then look like a reset.
-    const settled = Math.max(...counters.recalled().map((counter) => counter?.at ?? 0));
-    for (const read of dated.filter(({ boundary }) => boundary >= settled)) {
-      // A swap may have been placed by the clock that was not trusted, so its place among the samples is unknown.
-      if (this.#isStopped || this.#swaps.length > 0) return;
-      await this.#passBoundary({ ...read, isSignable, isDatedLater: true }, trust);
-    }
-  }
-
   /** Judges the samples of a boundary, and has the interval that ends there signed. */
-  async #passBoundary(
-    { answers, ...read }: BoundaryAnswers & Pick<Boundary, "isSignable" | "isDatedLater">,
-    trust: ClockTrust,
-  ): Promise<void> {
+  async #passBoundary({ answers, ...read }: BoundaryRead, trust: ClockTrust): Promise<void> {
     const { meters, logger } = this.#modules;
     const { boundary } = read;
     const before = this.#start;
