@@ -17,8 +17,8 @@ export type QuorumWatchModules = Pick<BacklogModules, "peerPresence"> & {
 export type QuorumState = {
   /** True if enough voters have entered this gateway's round, even if they have gone offline since. */
   readonly hasAssembled: boolean;
-  /** True if they have assembled for the first time after more than the longest round. */
-  readonly isBack: boolean;
+  /** How long ago they had last assembled. It is infinite the first time, and 0 while they have not assembled. */
+  readonly absentMs: number;
   /** True if they have assembled and can be expected to vote. */
   readonly isPresent: boolean;
 };
@@ -60,7 +60,7 @@ export class QuorumWatch {
         ? (online.has(id) || hasJustDecided) && !roundOfVoter.has(id)
         : (roundOfVoter.get(id) ?? 0) >= round,
     );
-    if (inRound.length < needed) return { hasAssembled: false, isBack: false, isPresent: false };
+    if (inRound.length < needed) return { hasAssembled: false, absentMs: 0, isPresent: false };
 
     const sinceMs = before?.height === config.height && before.round === round ? before.sinceMs : atMs;
     this.#assembled = { height: config.height, round, sinceMs, untilMs: atMs };
@@ -69,7 +69,7 @@ export class QuorumWatch {
     const areOnline = inRound.filter((id) => online.has(id)).length >= needed;
     return {
       hasAssembled: true,
-      isBack: before === null || atMs - before.untilMs > longestRoundMs,
+      absentMs: atMs - (before?.untilMs ?? Number.NEGATIVE_INFINITY),
       isPresent: areOnline || atMs - sinceMs <= longestRoundMs,
     };
   }

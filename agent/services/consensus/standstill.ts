@@ -134,8 +134,11 @@ export class Standstill {
     if (quorum.hasAssembled || instance().round === 0)
       timers.set("standstill", CHECK_EVERY_MS, () => this.check());
 
-    // A quorum that was lost again during the catch-up has begun a new standstill, which gets its own wait.
-    if (quorum.isBack && previous === null) this.#begin();
+    // A quorum that was lost again has begun a new standstill, which gets its own wait. A gateway that left a round
+    // first also misses its quorum, while the others wait for readings and then for the DSO. If that renewed its wait,
+    // it would outlast their patience as the next DSO.
+    const longestLeadMs = 2 * standstillWaitMs(context.genesis.intervalMs) + this.#longestRoundMs();
+    if (quorum.absentMs > longestLeadMs && previous === null) this.#begin();
     if (!quorum.isPresent) return;
 
     const backlog = backlogOf(this.#modules, nowMs, (id) => this.#waitFor(id).deliveredThrough);

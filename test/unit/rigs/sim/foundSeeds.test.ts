@@ -10,6 +10,7 @@ for (const [mode, seed, shows] of [
   ["votes", 700000397, "a new member has the time to fetch the chain"],
   ["liveness", 700000435, "a twin may receive the other twin's vote"],
   ["liveness", 55450080, "a new key compares its first sample with the registers that it inherits"],
+  ["liveness", 808953875, "a gateway that leaves a round first does not wait again as the next DSO"],
 ] as const)
   test(shows, () => assert.equal(runSeed(specOf({ mode, members: null, byzantine: null }, seed)).faults, []));
 

@@ -108,6 +108,21 @@ test("ends even if the voters seem offline, as long as they keep changing rounds
   assert.is(standstill.closableIntervals(false), Number.POSITIVE_INFINITY);
 });
 
+test("begins again after a lost quorum, but not after this gateway has left a round before the others", async () => {
+  const leftAfter = async (aloneMs: number) => {
+    const { standstill, clock, self, enterRound } = gateway();
+    enterRound(1);
+    await clock.advance(WAIT_MS / 2);
+    enterRound(2, [self]);
+    await clock.advance(aloneMs);
+    enterRound(2);
+    return standstill.wait()?.leftMs;
+  };
+
+  assert.is(await leftAfter(2 * WAIT_MS), WAIT_MS / 2);
+  assert.is(await leftAfter(2 * WAIT_MS + 2 * ROUND_MS), WAIT_MS);
+});
+
 test("gives a silent DSO its ten minutes and no more, and names it", () => {
   const { standstill, clock, world, candidates } = gateway();
   world.heldOfLast = 98;
