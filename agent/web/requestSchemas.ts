@@ -112,6 +112,7 @@ export const typedTariff = z.strictObject({
   fee: typed,
   creditLimit: typed,
   from: typed,
+  cancelScheduled: z.boolean().optional(),
 });
 export type TypedTariff = z.infer<typeof typedTariff>;
 
@@ -127,7 +128,7 @@ const streetTerms = z.strictObject({
   /** Absent for the usual 15 minutes. Meters that send their counters once an hour need one hour. */
   intervalSeconds: z.literal(3_600).optional(),
   share: z.tuple([z.int(), z.int()]).readonly().refine(isMajority).optional(),
-  tariff: typedTariff.omit({ from: true }).optional(),
+  tariff: typedTariff.omit({ from: true, cancelScheduled: true }).optional(),
   /** How long the homes keep the blocks. It is a term of the first policy, so it needs `tariff`. */
   keepDays: z.int().min(KEEP_DAYS.least).max(KEEP_DAYS.most).optional(),
   /** Absent if the street keeps no records. A right of inquiry needs a Regulator with a key of its own. */

@@ -73,7 +73,10 @@ test("a payment and prices survive a restart and a power cut, and expired prices
     };
     const pass = () => shell.clock.stepTo(shell.clock.nowMs() + 2 * QUARTER_MS);
     assert.ok(await stepUntil(standsStill, pass, MAX_STEPS));
-    assert.match(await shell.run(`edso tariff set --trade 0.21 --yes ${ADMIN}`), "makes no blocks");
+    assert.match(
+      await shell.run(`edso tariff set --trade 0.21 --cancel-scheduled --yes ${ADMIN}`),
+      "makes no blocks",
+    );
     await kill(one);
 
     // The neighbours go on beyond the start of the prices, which only the absent gateway knows.

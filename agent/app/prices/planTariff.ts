@@ -29,7 +29,13 @@ import { timeIn } from "../../input/typedTime.ts";
 import { isCurrency, isUsualPrice } from "../../input/writtenAmount.ts";
 import type { NewStreet } from "../../ports/founding.ts";
 import { MAX_POLICY_BYTES, signedBytes } from "./signPolicy.ts";
-import { policyBefore, type TariffChange, type TariffWarning, tariffWarnings } from "./tariffWarnings.ts";
+import {
+  cancelledBy,
+  policyBefore,
+  type TariffChange,
+  type TariffWarning,
+  tariffWarnings,
+} from "./tariffWarnings.ts";
 
 /** An unsigned policy, and what its signer should know about it. */
 export type TariffPlan = Pick<TariffChange, "policy" | "before" | "weekBefore"> & {
@@ -56,6 +62,7 @@ export function planTariff(request: TariffRequest, street: TariffStreet): Tariff
   try {
     const change = changeFor(request, street);
     refuseUnusualKept(change);
+    refuseCancelling(change);
     refuseTooLarge(change.policy);
     const { policy, before, weekBefore } = change;
     return { kind: "planned", policy, before, weekBefore, warnings: tariffWarnings(change) };
@@ -163,6 +170,14 @@ function refuseUnusualKept({ request, policy, before }: TariffChange): void {
   if (name === undefined) return;
   const says = `the current price would become ${shortCoins(price)} ${currency} per kWh; give it in ${currency}`;
   throw new TariffRefused(name, "too-high", says);
+}
+
+/** Keeping a scheduled policy is no safe default either, because it would bring back the terms that this one changes. */
+function refuseCancelling({ request, policy, street }: TariffChange): void {
+  const scheduled = cancelledBy(policy, street);
+  if (scheduled.length === 0 || request.cancelScheduled === true) return;
+  const says = `policy ${scheduled.join(", ")} is scheduled for later, and prices that start earlier replace it only with --cancel-scheduled`;
+  throw new TariffRefused("cancelScheduled", "missing", says);
 }
 
 function refuseTooLarge(policy: Policy): void {

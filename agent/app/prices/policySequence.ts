@@ -3,7 +3,7 @@
 import { payerOfFile } from "../../config/policy/compileTariff.ts";
 import type { PolicyFile } from "../../config/policy/policySchema.ts";
 import { hasCommunities } from "../../config/policy/sharingTerms.ts";
-import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
+import type { TariffRequest, TariffStreet } from "../../config/policy/tariffRequest.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { defaultKeepDays, KEEP_DAYS } from "../../core/membership/keepDays.ts";
@@ -13,7 +13,7 @@ import type { Signing } from "../admin/signingStreet.ts";
 import { AppError } from "../failures/appError.ts";
 import { keepDaysFor } from "./planTariff.ts";
 import { readStreetPrices, refuseOldProtocol } from "./streetPrices.ts";
-import { followerWarnings, moneyWarnings } from "./tariffWarnings.ts";
+import { cancelledBy, followerWarnings, moneyWarnings } from "./tariffWarnings.ts";
 
 /**
  * Refuses a policy file that cannot follow the street's policies, and names the line to change.
@@ -82,10 +82,15 @@ export async function refuseUnnamedRetention(path: string, policy: Policy, signi
     });
 }
 
-/** Returns what the signer should know about the street's policies that these replace. */
+/**
+ * Returns what the signer should know about the street's policies that these replace.
+ *
+ * @throws AppError `POLICY_REFUSED` if they would cancel a scheduled one, and the signer has not asked for that
+ */
 export async function replacementLines(
   compiled: readonly Policy[],
   signing: Signing,
+  { cancelScheduled }: Pick<TariffRequest, "cancelScheduled">,
 ): Promise<readonly string[]> {
   const street = await replaceable(
     signing,
@@ -94,6 +99,14 @@ export async function replacementLines(
   const first = compiled[0];
   const last = compiled.at(-1);
   if (street === null || first === undefined || last === undefined) return [];
+
+  const scheduled = cancelledBy({ from: first.from, to: last.to }, street);
+  if (scheduled.length > 0 && cancelScheduled !== true)
+    throw new AppError("POLICY_REFUSED", {
+      why: `policy ${scheduled.join(", ")} is scheduled for later, and this one would replace it`,
+      fix: "add --cancel-scheduled, or let this policy end at its start",
+    });
+
   const overlapped = sortedByStart(street.deployed.map((policy) => ({ policy }))).filter(
     ({ from, to }) => from < last.to && first.from < to,
   );

@@ -93,6 +93,16 @@ export async function bylawWarnings(agent: {
   return overrides ? [{ kind: "bylaw", says }] : [];
 }
 
+/** Returns the versions of the policies that start within a new one, and that therefore never apply. */
+export function cancelledBy(
+  span: Pick<Policy, "from" | "to">,
+  { deployed }: TariffStreet,
+): readonly number[] {
+  return sortedByStart(deployed.map((policy) => ({ policy })))
+    .filter(({ from }) => span.from < from && from < span.to)
+    .map(({ version }) => version);
+}
+
 /** Warns of a scheduled policy that starts after a new one ends, and is therefore not replaced. */
 export function followerWarnings({ to }: Policy, { deployed }: TariffStreet): readonly TariffWarning[] {
   const next = sortedByStart(deployed.map((policy) => ({ policy }))).find(({ from }) => from >= to);
@@ -192,9 +202,7 @@ function changeWarnings({
   weekBefore,
 }: TariffChange): readonly (TariffWarning | false)[] {
   if (before === undefined) return [];
-  const scheduled = sortedByStart(street.deployed.map((one) => ({ policy: one })))
-    .filter(({ from }) => from > policy.from && from < policy.to)
-    .map(({ version }) => version);
+  const scheduled = cancelledBy(policy, street);
   const constant = constantPrices(weekBefore);
   const constantNow = constantPrices(policy.tariff.week);
   return [

@@ -15,6 +15,7 @@ import type { CliDependencies } from "../shared/dependencies.ts";
 import { hasOneKey } from "../shared/options/authority.ts";
 import { readSignedPolicy } from "../shared/options/signedInputFiles.ts";
 import { coinsOption } from "../shared/options/values.ts";
+import { CANCEL_OPTION, type CancelFlag } from "../shared/prices/priceOptions.ts";
 import { termLines } from "../shared/prices/tariffLines.ts";
 import { type AdminFlags, adminOf, type Decision, memberOf, signDecision, withSigning } from "./signing.ts";
 
@@ -26,6 +27,7 @@ export function deployCommand(dependencies: CliDependencies): Command {
   return withSigning(new Command("policy"))
     .description("deploy a policy signed by the Regulator")
     .argument("<file>", "file from `edso policy sign`")
+    .option(...CANCEL_OPTION)
     .action((path: string, flags: AdminFlags) => deploy(path, flags, dependencies));
 }
 
@@ -37,7 +39,11 @@ export function issueCommand(dependencies: CliDependencies): Command {
   return withSigning(command).action((flags: IssueFlags) => issue(flags, dependencies));
 }
 
-async function deploy(path: string, flags: AdminFlags, dependencies: CliDependencies): Promise<void> {
+async function deploy(
+  path: string,
+  flags: AdminFlags & CancelFlag,
+  dependencies: CliDependencies,
+): Promise<void> {
   const signing = await adminOf(flags, dependencies);
   const regulatorKey = fromHex(signing.charter.keys.regulator.key);
   const signed = await readSignedPolicy(path, signing.context.genesis, dependencies.nowMs());
@@ -64,7 +70,7 @@ async function deploy(path: string, flags: AdminFlags, dependencies: CliDependen
   if (why !== null) throw new AppError("POLICY_REFUSED", { path, why: `${path}: ${why}` });
   const { policy } = signed;
   await refuseUnnamedRetention(path, policy, signing);
-  const warnings = await replacementLines([policy], signing);
+  const warnings = await replacementLines([policy], signing, flags);
   const decision = policyDecision(signing, policy, { kind: "policy", signed });
   const street = { ...signing.context.genesis, isSite: false };
   const terms = isWeekly(policy) ? termLines({ policy, week: policy.tariff.week }, street) : [];

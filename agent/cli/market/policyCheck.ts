@@ -1,6 +1,6 @@
 /** `edso policy check|sign`: compiles a policy file, shows how it was understood, and signs it. */
 
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import type { Signing } from "../../app/admin/signingStreet.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { compilePolicy, membersThatFit } from "../../app/prices/compilePolicy.ts";
@@ -27,6 +27,7 @@ import { regulatorOf, signDecision } from "../admin/signing.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { checkedKeys, signingOf } from "../shared/options/authority.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { CANCEL_OPTION, type CancelFlag } from "../shared/prices/priceOptions.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { textTable, wrapped } from "../shared/terminal/text.ts";
 import { amountWarnings, creditDays, policyFileWarnings, policyReviewLines } from "./policyReview.ts";
@@ -54,6 +55,7 @@ export function signCommand(dependencies: CliDependencies): Command {
     .description("sign a policy file as the Regulator, and submit it")
     .argument("<file>", "policy file in YAML")
     .option("--out <prefix>", "write PREFIX-<version>.cbor instead of submitting; needs no gateway")
+    .addOption(new Option(...CANCEL_OPTION).conflicts("out"))
     .option("--json", "print the result as JSON")
     .action((path: string, flags: ForwardingFlags) =>
       (flags.out === undefined ? signAndSubmit : signToFiles)(path, flags, dependencies),
@@ -84,7 +86,7 @@ async function signToFiles(
 
 async function signAndSubmit(
   path: string,
-  flags: ForwardingFlags,
+  flags: ForwardingFlags & CancelFlag,
   dependencies: CliDependencies,
 ): Promise<void> {
   const { compiled } = checkedPolicy(path);
@@ -93,7 +95,7 @@ async function signAndSubmit(
   const checked = checkedPolicy(path, keepDays);
   refuseUnfit(path, checked, street);
   await refuseOutOfSequence(path, checked.file, street);
-  const warnings = [...checked.warnings, ...(await replacementLines(checked.compiled, street))];
+  const warnings = [...checked.warnings, ...(await replacementLines(checked.compiled, street, flags))];
   const signing = await forwarderOf(street, flags, "Regulator", dependencies);
   const regulator = await regulatorOf(signing, flags.keys);
   const review = [...policyReviewLines(checked.file), ...warnings.map((one) => `warning: ${one}`)];

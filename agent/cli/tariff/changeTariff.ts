@@ -16,19 +16,15 @@ import { regulatorOf, signDecision } from "../admin/signing.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { signingOf } from "../shared/options/authority.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
-import { plannedTariff } from "../shared/prices/priceOptions.ts";
+import { type CancelFlag, plannedTariff, withStartOptions } from "../shared/prices/priceOptions.ts";
 import { planLines } from "../shared/prices/tariffLines.ts";
 
 /** Options that {@link withTariffSigning} adds. */
-export type TariffSigningFlags = ForwardingFlags & { readonly from?: string };
+export type TariffSigningFlags = ForwardingFlags & CancelFlag & { readonly from?: string };
 
-/** Adds `--from`, and the options for signing a tariff through a gateway. */
+/** Adds the options for the start, and for signing a tariff through a gateway. */
 export function withTariffSigning(command: Command): Command {
-  command.option(
-    "--from <time>",
-    "local date or time of the change, such as 2027-01-01 or '2027-01-01 06:00' (default: as soon as possible)",
-  );
-  return withGateway(withForwarding(command, REGULATOR_KEYS_HELP)).option(
+  return withGateway(withForwarding(withStartOptions(command), REGULATOR_KEYS_HELP)).option(
     "--json",
     "print the result as JSON",
   );
@@ -52,9 +48,10 @@ export async function changeTariff(
   if (gateway === null) throw new RangeError("a tariff command has no options for offline signing");
   await refuseOldProtocol(gateway);
   const { agent, streetInfo } = gateway;
+  const { from, cancelScheduled } = flags;
   const planNow = async () =>
     planPriceChange(agent, await readStreetPrices(agent, signing.context, streetInfo), (street) =>
-      plannedTariff({ from: flags.from, ...requestFor(street, signing) }, street, dependencies),
+      plannedTariff({ from, cancelScheduled, ...requestFor(street, signing) }, street, dependencies),
     );
   await planNow();
   const admin = await forwarderOf(signing, flags, "Regulator", dependencies);

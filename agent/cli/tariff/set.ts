@@ -15,7 +15,7 @@ export function setCommand(dependencies: CliDependencies): Command {
   return withTariffSigning(withSharingOptions(withPriceOptions(new Command("set"), "either")))
     .description("set the currency and prices; whatever you leave out stays as it is")
     .action((flags: PriceFlags & TariffSigningFlags) => {
-      if (!hasPriceOptions(flags))
+      if (!hasPriceOptions(flags) && flags.cancelScheduled !== true)
         throw usageError(
           "no price or other term was given",
           "add what should change, such as --currency EUR --supplier-sells 0.32 --supplier-buys 0.08",

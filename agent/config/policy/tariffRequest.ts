@@ -36,6 +36,8 @@ export type TariffRequest = TypedPrices & {
   readonly timeZone?: string | undefined;
   /** A local date, or date and time. By default the prices start as soon as the ledger allows. */
   readonly from?: string | undefined;
+  /** Allows the prices to replace policies that are scheduled for after their start. */
+  readonly cancelScheduled?: boolean | undefined;
   /** Prices by time of day. A missing price is taken from the top level, or else keeps its current pattern. */
   readonly periods?: readonly TypedPeriod[] | undefined;
   /** The same for Saturday and Sunday. By default `periods` applies on those days too. */

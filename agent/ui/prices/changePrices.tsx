@@ -12,7 +12,7 @@ import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
 import { faultOf } from "../refusals.ts";
 import { type Action, type Fault, useAction } from "../shared/action.ts";
-import { Field } from "../shared/fields.tsx";
+import { Checkbox, Field } from "../shared/fields.tsx";
 import { Button, Form, FormFault, LinkButton, Notice, Submit } from "../shared/form.tsx";
 import {
   AmountField,
@@ -117,6 +117,13 @@ function EditForm(
         {isAnswered && sharing}
         {hasCurrency && <PlaceFields form={form} />}
       </details>
+      {street.scheduled.length > 0 && (
+        <Checkbox
+          label={labels.cancelScheduled}
+          isChecked={typed.cancelScheduled === true}
+          onChange={(cancelScheduled) => onChange({ ...typed, cancelScheduled })}
+        />
+      )}
       <FormFault />
       <Submit>{t.change.review}</Submit>
     </Form>

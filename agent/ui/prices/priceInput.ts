@@ -12,11 +12,11 @@ import type { TypedTariff } from "../../web/requestSchemas.ts";
 import { suggestedCurrency } from "./currencies.ts";
 import { weekWindows } from "./weekWindows.ts";
 
-export type PriceField = Exclude<keyof TypedTariff, "windows">;
+export type PriceField = Exclude<keyof TypedTariff, "windows" | "cancelScheduled">;
 /** The text of each field, and the windows of each price. */
 export type PriceTexts = { readonly [Field in PriceField]?: string | undefined } & Pick<
   TypedTariff,
-  "windows"
+  "windows" | "cancelScheduled"
 >;
 
 /** A form for prices. */
@@ -154,6 +154,7 @@ export function requestOf(input: PriceInput): TypedTariff {
   return {
     ...Object.fromEntries(entries),
     ...(windows.length > 0 && { windows: Object.fromEntries(windows) }),
+    ...(typed.cancelScheduled && { cancelScheduled: true }),
   };
 }
 

@@ -23,6 +23,7 @@ export const dePrices: typeof enPrices = {
       standingCharge: "Grundpreis pro Tag",
       bounds: "Mindest- und Höchstpreis",
       from: "Gültig ab",
+      cancelScheduled: "Änderungen verwerfen, die für die Zeit nach dem Beginn geplant sind",
     },
     hints: {
       supplierSells: "So viel zahlt ein Haushalt für Strom aus dem Netz, einschließlich Steuern.",
@@ -88,6 +89,8 @@ export const dePrices: typeof enPrices = {
       "currency unknown": "Das Gateway kennt diese Währung nicht. Wählen Sie eine andere.",
       "timeZone missing": "Wählen Sie eine Zeitzone.",
       "timeZone unknown": "Das Gateway kennt diese Zeitzone nicht. Wählen Sie eine Stadt in der Nähe.",
+      "cancelScheduled missing":
+        "Eine andere Änderung ist geplant. Wählen Sie ein späteres Datum, oder verwerfen Sie diese Änderung oben.",
       "from unknown": "Wählen Sie ein Datum.",
       "not-a-number": "Geben Sie eine Zahl ein, zum Beispiel 0,32.",
       "creditLimit not-a-number": "Geben Sie eine Zahl ein, zum Beispiel 500.",

@@ -23,6 +23,7 @@ export const enPrices = {
       standingCharge: "Standing charge per day",
       bounds: "Price floor and cap",
       from: "Start date",
+      cancelScheduled: "Cancel the changes that are scheduled for after the start",
     },
     hints: {
       supplierSells: "What a home pays for energy from the grid, including taxes.",
@@ -83,6 +84,8 @@ export const enPrices = {
       "currency unknown": "The gateway does not know this currency. Select another one.",
       "timeZone missing": "Select a time zone.",
       "timeZone unknown": "The gateway does not know this time zone. Select a nearby city.",
+      "cancelScheduled missing":
+        "Another change is scheduled. Select a later start date, or cancel that change above.",
       "from unknown": "Select a date.",
       "not-a-number": "Enter a number, such as 0.32.",
       "creditLimit not-a-number": "Enter a number, such as 500.",

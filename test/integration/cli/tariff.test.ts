@@ -91,7 +91,14 @@ test("a mistyped fee that has not begun is mended, and a scheduled rise is withd
 
     assert.is((await set(office, "--trade 0.30 --from 2026-01-01T01:55")).error, "");
     await office.street.pass(2, {});
-    assert.match((await set(office, "--trade 0.20")).out, "also replace those that were scheduled for later");
+    assert.match(
+      (await set(office, "--trade 0.20 --yes")).error,
+      /policy 4 is scheduled.*--cancel-scheduled/s,
+    );
+    assert.match(
+      (await set(office, "--cancel-scheduled")).out,
+      "also replace those that were scheduled for later",
+    );
     await office.street.pass(18, {});
     assert.is(await costOfTwoKwh(office), 200_000n + 10_000n);
   }));
@@ -290,7 +297,7 @@ test("a community has no credit limit, keeps its answer, and refuses terms that 
       /none +800 EUR.*community's trades/s,
     );
     assert.match(
-      (await set(office, "--fee 1ct", { answers: "n" })).out,
+      (await set(office, "--fee 1ct --cancel-scheduled", { answers: "n" })).out,
       /was\s+scheduled\s+for\s+later\.\s+Sign/,
     );
   }));
@@ -351,6 +358,23 @@ test("a policy file is warned of a bidding zone that is never fetched, and of a 
     await writeFile(office.file("p.yaml"), policyFileText(file));
     const { out } = await run(office, ["policy", "sign", office.file("p.yaml"), ...KEYS], { answers: "n" });
     assert.match(out, /cannot be fetched, because "ES".*Policy 1 stays scheduled/s);
+
+    // A file that lasts beyond the start of that policy would replace it.
+    await writeFile(office.file("p.yaml"), policyFileText({ ...file, to: "2030-02-01" }));
+    await edso(["policy", "sign", office.file("p.yaml"), ...KEYS.slice(2), "--out", office.file("signed")]);
+    for (const words of [
+      ["policy", "sign", office.file("p.yaml"), ...KEYS],
+      ["admin", "policy", office.file("signed-2.cbor"), ...KEYS.slice(0, 2)],
+    ]) {
+      assert.match(
+        (await run(office, [...words, "--yes"])).error,
+        /policy 1 is scheduled.*--cancel-scheduled/s,
+      );
+      assert.match(
+        (await run(office, [...words, "--cancel-scheduled"], { answers: "n" })).out,
+        "replaces policy 1",
+      );
+    }
   }));
 
 test("keeps the terms of a policy file, fits a terminal, and refuses a policy that is too large to send", () =>
@@ -359,7 +383,7 @@ test("keeps the terms of a policy file, fits a terminal, and refuses a policy th
     const file = { intervalSeconds: "60", creditLimits: `{ ${limits.join()} }` };
     await writeFile(office.file("p.yaml"), policyFileText(file));
     assert.is((await run(office, ["policy", "sign", office.file("p.yaml"), ...KEYS, "--yes"])).error, "");
-    const named = "--currency EUR --time-zone Europe/Vienna";
+    const named = "--currency EUR --time-zone Europe/Vienna --cancel-scheduled";
     const { out } = await set(office, `${named} --fee 0`, { answers: "n" });
     assert.match(out, /\n {4}trade +00:00-06:00 0\.13 EUR.*\* fee +before +0\.003 EUR\/kWh\n +new +0 EUR/s);
     const hourly = Array.from({ length: 24 }, (_, hour) => `--trade ${hour}-${hour + 1}=0.${10 + hour}`);

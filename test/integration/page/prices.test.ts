@@ -58,6 +58,21 @@ test("first prices are signed, corrected while they wait for a block, and come i
     assert.equal([current, scheduled, deployed], [second.prices, [], [second.hash]]);
   }));
 
+test("a scheduled change is replaced only on request", () =>
+  withPrices({}, async (world) => {
+    await world.signIn();
+    const later = { ...EUROS, from: "2030-01-01" };
+    await sign(world, later, await previewOf(world, later));
+    assert.is((await world.ask(`${API}/prices/preview`, EUROS)).body.detail.field, "cancelScheduled");
+
+    const cancelling = { ...EUROS, cancelScheduled: true };
+    assert.is(said(await sign(world, cancelling, await previewOf(world, cancelling))), "200");
+    assert.equal(
+      (await stateOf(world)).scheduled.map(({ version }) => version),
+      [2],
+    );
+  }));
+
 test("a window applies on its own days, and the refusal of one names it", () =>
   withPrices({}, async (world) => {
     await world.signIn();

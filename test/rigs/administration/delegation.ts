@@ -55,7 +55,7 @@ async function delegate({ street, gateway }: User) {
 async function setOwnPrices({ gateway, draw }: User) {
   const number = draw.unused();
   return toldBy(
-    await gateway.sign(`tariff set --supplier-sells ${numberedPrice(number)}`),
+    await gateway.sign(`tariff set --supplier-sells ${numberedPrice(number)} --cancel-scheduled`),
     `prices ${number}`,
   );
 }

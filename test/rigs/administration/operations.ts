@@ -152,7 +152,9 @@ async function issue(user: User) {
 
 async function setPrices({ gateway, draw }: User) {
   const limit = draw.unused();
-  const run = await gateway.sign(`tariff set --trade 0.${draw.whole(10, 30)} --credit-limit ${limit}`);
+  const run = await gateway.sign(
+    `tariff set --trade 0.${draw.whole(10, 30)} --credit-limit ${limit} --cancel-scheduled`,
+  );
   return toldBy(run, `prices ${limit}`);
 }
 

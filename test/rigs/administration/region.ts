@@ -93,7 +93,7 @@ function steeringOf(region: SteeredRegion, model: Model): Steering {
   return {
     run,
     setPrices: async (options, label) => {
-      const signed = await run(`prices --area north ${options}`);
+      const signed = await run(`prices --area north ${options} --cancel-scheduled`);
       if (signed.exit === 0) {
         labels.set(signed.json<DeploymentDetail>().deployment.id, label);
         model.deployed.set(label, "waiting");

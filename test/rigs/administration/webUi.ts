@@ -119,7 +119,8 @@ async function signIn(page: PageWorld): Promise<WebUi> {
     },
     manager,
     changeAccounts,
-    changePrices: async (tariff) => {
+    changePrices: async (typed) => {
+      const tariff = { ...typed, cancelScheduled: true };
       const { start, hash, code } = (await ask(`${API}/prices/preview`, tariff)).body;
       const proof = { passphrase: secretFor(hash), sealedKey: KEY_FILE };
       return code ?? (await ask(`${API}/prices/sign`, { tariff, start, hash, ...proof })).body.code ?? null;

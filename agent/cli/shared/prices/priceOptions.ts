@@ -45,6 +45,23 @@ export const PRICE_FLAGS = [
   "standingCharge",
 ] as const satisfies readonly (keyof PriceFlags)[];
 
+export type CancelFlag = Pick<TariffRequest, "cancelScheduled">;
+
+export const CANCEL_OPTION = [
+  "--cancel-scheduled",
+  "cancel the policies that are scheduled for after the start",
+] as const;
+
+/** Adds the options that say when a change applies. */
+export function withStartOptions(command: Command): Command {
+  return command
+    .option(
+      "--from <time>",
+      "local date or time of the change, such as 2027-01-01 or '2027-01-01 06:00' (default: as soon as possible)",
+    )
+    .option(...CANCEL_OPTION);
+}
+
 /** Adds the price options. A site has no choice of who pays the supplier, and a street no standing charge. */
 export function withPriceOptions(command: Command, kind: "street" | "site" | "either"): Command {
   command

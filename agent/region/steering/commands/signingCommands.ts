@@ -2,7 +2,11 @@
 import { Command } from "commander";
 import { usageError } from "../../../app/failures/appError.ts";
 import { publicKeyOption } from "../../../cli/shared/options/authority.ts";
-import { hasPriceOptions, withPriceOptions } from "../../../cli/shared/prices/priceOptions.ts";
+import {
+  hasPriceOptions,
+  withPriceOptions,
+  withStartOptions,
+} from "../../../cli/shared/prices/priceOptions.ts";
 import { print } from "../../../cli/shared/terminal/print.ts";
 import type { RegionDependencies } from "../../cli/dependencies.ts";
 import { MIX_FLAGS, withMixOptions } from "../signing/mixOptions.ts";
@@ -23,10 +27,7 @@ import {
 } from "./signingOptions.ts";
 
 export function pricesCommand(dependencies: RegionDependencies): Command {
-  const command = withMixOptions(withPriceOptions(new Command(), "either")).option(
-    "--from <time>",
-    "local date or time of the change, such as 2027-01-01 or '2027-01-01 06:00' (default: as soon as possible)",
-  );
+  const command = withStartOptions(withMixOptions(withPriceOptions(new Command(), "either")));
   return withRegulatorKey(
     withSigningOptions(command, "Regulator"),
     "a former Regulator whose policies to build on",

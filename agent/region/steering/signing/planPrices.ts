@@ -25,7 +25,7 @@ import { collectStreets, type Plan, type Target } from "./plan.ts";
 import { groupedLines, type Session } from "./session.ts";
 
 /** The options of `edso tariff set`, and those for the energy mix. `from` is a local time of each street. */
-export type PriceOptions = PriceFlags & MixFlags & { readonly from?: string | undefined };
+export type PriceOptions = PriceFlags & MixFlags & Pick<TariffRequest, "from" | "cancelScheduled">;
 
 type Derived = { readonly content: Policy; readonly lines: readonly string[] };
 
@@ -35,7 +35,8 @@ type Derived = { readonly content: Policy; readonly lines: readonly string[] };
  * @throws AppError `TARIFF_REFUSED` if the times of a price cannot be read, and `CLI_USAGE` for a wrong fuel or share
  */
 export async function planPrices(session: Session, options: PriceOptions): Promise<Plan> {
-  const request = { ...requestOf(options), ...mixRequestOf(options), from: options.from };
+  const { from, cancelScheduled } = options;
+  const request = { ...requestOf(options), ...mixRequestOf(options), from, cancelScheduled };
   const terms = { kind: "prices", options: optionsText(options) } as const;
   // Listing ten years of clock changes takes milliseconds, and most streets of a region have the same terms.
   const known = new Map<string, Derived | Omission>();

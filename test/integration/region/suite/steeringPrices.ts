@@ -436,9 +436,9 @@ export function steeringPriceTests(register: RegionTest): void {
     const send = changing<ReadyStreet>(world, "/candidates", ({ policies }) => ({
       policies: policies.slice(1),
     }));
-    const run = await world.run("regulator", "prices --area north --fee 0.004 --keys @regulator --yes", {
-      send,
-    });
+    const prices = "prices --area north --fee 0.004 --keys @regulator --yes";
+    assert.match((await world.run("regulator", prices)).out, "--cancel-scheduled");
+    const run = await world.run("regulator", `${prices} --cancel-scheduled`, { send });
     assert.equal([run.code, run.out.includes("could not be verified")], ["DEPLOYMENT_NO_STREET", true]);
   });
 

@@ -157,11 +157,17 @@ test("default bounds follow the prices, and chosen ones are only widened", () =>
 test("a change builds on the policy that applies at its start", () => {
   const july = euroPolicy({ from: "2027-07-01", fee: "0.01" }, { deployed: [EURO] });
   const outcome = (from: string) => {
-    const { version, fee, warnings } = planned({ trade: "0.21", from }, [EURO, july]);
+    const { version, fee, warnings } = planned({ trade: "0.21", from, cancelScheduled: true }, [EURO, july]);
     return [version, fee, warnings];
   };
   assert.equal(outcome("2027-06-01"), [3, 0n, ["replaces-scheduled"]]);
   assert.equal(outcome("2027-07-01"), [3, 10_000n, []]);
+  assert.equal(
+    [undefined, "2027-06-30", "2027-07-01"].map((from) =>
+      refusal({ trade: "0.21", from }, { deployed: [EURO, july] }),
+    ),
+    ["cancelScheduled missing", "cancelScheduled missing", "planned"],
+  );
 });
 
 test("only a grid-tied street without metering points can be a community", () => {
