@@ -30,7 +30,7 @@ const CHANGES = {
   "tax rate": dated({ taxPercent: "10" }),
   fee: dated({ memberFee: "15.50" }),
   "tax status": (accounts, day) => {
-    const taxFrom = accounts.day(day - (day % PERIOD_DAYS));
+    const taxFrom = accounts.day(day);
     return accounts.change("0002", { bank: { ...NO_BANK_DETAILS, taxStatus: "taxable", taxFrom } });
   },
   price: dated({ buyerPrice: "0.30", sellerPrice: "0.13" }),

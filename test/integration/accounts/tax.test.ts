@@ -63,8 +63,7 @@ test("a tax status needs its day, and applies only from that day", async () => {
   await setDetails("3 --tax-status taxable --tax-from 2026-07-01 --tax-number ATU87654324");
   assert.is((await billOf(...JUNE)).standing, "issued");
   await setDetails("3 --tax-status taxable --tax-from 2026-06-30");
-  const { out: printed, error } = await run(["bill", "0003", ...JUNE, "--draft"]);
-  assert.match(printed + error, /tax\s+status\s+of\s+account\s+0003\s+has\s+no\s+effect\s+on\s+bill\s+1/);
+  assert.is((await billOf(...JUNE)).standing, "outdated");
   const list = join(root, "list.csv");
   await writeFile(list, "account;tax status;tax from\n3;Taxable;15.01.2026\n");
   await setDetails(`--file ${list}`);

@@ -25,7 +25,7 @@ import type { KeptDetail } from "./decideBill.ts";
 import { differenceList } from "./differenceTexts.ts";
 import type { Run, RunBill } from "./planRun.ts";
 import { firstDayOf, periodSettings, ratesFor } from "./runParts.ts";
-import { hasStatusChange, taxWarnings } from "./taxDetails.ts";
+import { statusChangeDays, taxWarnings } from "./taxDetails.ts";
 
 /** Three monthly statements. */
 const RECENT_DAYS = 100;
@@ -133,7 +133,6 @@ async function billWarnings(dataDirectory: string, planned: readonly RunBill[]):
     taxWarnings(
       group.map(({ bill }) => bill),
       group[0].part.settings,
-      recipients,
     ),
   );
   const ofCodes = added.flatMap(({ part }) => qrBillWarnings(part.settings));
@@ -163,13 +162,18 @@ function keptDetails(planned: readonly RunBill[]): readonly string[] {
   ].filter(Boolean);
 }
 
-/** A bill states one tax status of the seller, which is that of its first day. */
+/** A bill states one tax status of the seller, so a later one counts only if it changes a rate. */
 function statusChanges(
-  { bill, part: { kept } }: RunBill,
+  { bill, part: { kept, pieces } }: RunBill,
   recipients: BankDetailsByAccount,
 ): readonly string[] {
-  if (kept === null || !hasStatusChange(kept, recipients)) return [];
+  if (
+    kept === null ||
+    pieces?.some(({ seller }) => seller) ||
+    statusChangeDays(kept, recipients).length === 0
+  )
+    return [];
   return [
-    msg`the later tax status of account ${kept.account} has no effect on bill ${printedNumber(bill.style, bill.number)}, which begins earlier; enter the difference with \`edso books adjust\``,
+    msg`the later tax status of account ${kept.account} has no effect on bill ${printedNumber(bill.style, bill.number)}, which begins earlier`,
   ];
 }

@@ -9,7 +9,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Bill } from "../../../api/printed/bills.ts";
 import { groupsOf } from "../../../base/groupsOf.ts";
 import { converted } from "../../../config/policy/datedSettings.ts";
-import type { BankDetails, BankDetailsByAccount } from "../../../config/stored/bankDetailsFile.ts";
+import type { BankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import { dayOf, type Valuation } from "../books/movement.ts";
@@ -27,7 +27,6 @@ import { taxDetailsOf } from "./taxDetails.ts";
 export type BillInputs = Omit<Calendar, "currencies" | "adjustments"> &
   Pick<Valuation, "round"> & {
     readonly adjustments: readonly TaxedAdjustment[];
-    readonly bankDetails?: BankDetailsByAccount;
     /** The first interval that can be billed. */
     readonly since: number;
     /** Returns the recent bills before an interval whose energy or holders may have changed since the last of them. */
@@ -92,11 +91,16 @@ export function mayHaveOtherTerms(inputs: BillInputs, part: Part, chain: BillCha
 }
 
 /** Returns true if a bill has sales, and states another tax status than the seller had at that time. */
-export function hasOtherSeller(bill: Bill, seller: BankDetails | undefined, { settings }: Part): boolean {
+export function hasOtherSeller(
+  bill: Bill,
+  seller: BankDetails | undefined,
+  { settings, pieces = [] }: Part,
+): boolean {
   const { figures, taxDetails } = bill;
   return (
     taxDetails !== undefined &&
     figures.lines.some((line) => line.isSale && isLedgerLine(line)) &&
+    pieces.every((piece) => piece.seller?.status !== taxDetails.status) &&
     taxDetails.status !== taxDetailsOf(settings, seller, figures).status
   );
 }

@@ -25,7 +25,8 @@ export function dividedDraft(part: Part, draftOf: (part: Part) => Bill | null): 
   // A change that does not concern this account must neither alter its rounding nor need daily values.
   const chargesOf = (bill: Bill | null) => [bill?.figures.lines, bill?.prices];
   const isAffected = part.pieces.some(
-    ({ settings }) => !isDeepStrictEqual(chargesOf(draftOf({ ...part, settings })), chargesOf(whole)),
+    ({ settings, seller }) =>
+      seller !== undefined || !isDeepStrictEqual(chargesOf(draftOf({ ...part, settings })), chargesOf(whole)),
   );
   if (!isAffected) return whole;
 
@@ -37,8 +38,14 @@ export function dividedDraft(part: Part, draftOf: (part: Part) => Bill | null): 
     whole,
   );
   const due = BigInt(whole.figures.dueMicroCoins) - amountOf(whole.figures.lines) + amountOf(lines);
+
+  // A bill states one tax status, which must be one that allows the VAT on its sales.
+  const taxed = pieces.findLastIndex(({ figures }) =>
+    figures.lines.some((line) => line.isSale && line.taxPercent > 0),
+  );
   return {
     ...whole,
+    ...(whole.taxDetails && { taxDetails: { ...whole.taxDetails, ...part.pieces[taxed]?.seller } }),
     figures: { ...whole.figures, lines, taxes: taxesOf(lines, whole.style), dueMicroCoins: `${due}` },
     // A price line has no tax rate, so a kind of charge with two rates shows an average price for each.
     prices: pieces.flatMap(datedPrices).filter((price) => lines.filter(isOfKind(price)).length === 1),

@@ -40,6 +40,7 @@ import {
   alignedPeriod,
   type Calendar,
   dividedAtBills,
+  dividedAtStatus,
   isFollowed,
   type Part,
   partsOf,
@@ -115,7 +116,7 @@ export async function planRun<Drafted extends Drafts>(
 ): Promise<Run<Drafted>> {
   const period = await alignedPeriod(source, request.period);
   const unbilled = await source.issued.unbilled(source.adjustments);
-  const parts: Part[] = [];
+  let parts: Part[] = [];
   let periods: Pass["furtherPeriods"] = request.accounts.flatMap((account) =>
     [...(source.earlier ?? periodsBeforeFirstBill(source, account, period)), period].map((one) => ({
       account,
@@ -130,6 +131,16 @@ export async function planRun<Drafted extends Drafts>(
 
     const compared = await earlierParts(source, parts);
     const drafted = await source.draft(parts, period, compared);
+
+    const divided = await Promise.all(
+      parts.map((part, at) => dividedAtStatus(source, part, drafted.bills[at] ?? null)),
+    );
+    if (divided.some(({ length }) => length > 1)) {
+      parts = divided.flat();
+      periods = [];
+      continue;
+    }
+
     const redrafts = new Map<number, Bill | null>();
     for (const part of compared) {
       await pause();

@@ -5,18 +5,20 @@
  */
 
 import { isDeepStrictEqual } from "node:util";
-import type { Bill } from "../../../api/printed/bills.ts";
+import type { Bill, TaxDetails } from "../../../api/printed/bills.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { formerCurrencyOn, settingsOn } from "../../../config/policy/datedSettings.ts";
 import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
+import type { BankDetails, BankDetailsByAccount } from "../../../config/stored/bankDetailsFile.ts";
+import { taxStatusOn } from "../../../config/stored/taxStatus.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { GenesisBody } from "../../../core/membership/genesis.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { DAY_MS, type IntervalIndex, intervalIndex } from "../../../core/units.ts";
 import { printedNumber } from "../../../input/billNumbers.ts";
-import { dateAt, firstOfDate } from "../../../input/calendar.ts";
+import { dateAt, firstOfDate, laterDate } from "../../../input/calendar.ts";
 import type { LocalTime } from "../../../input/localTime.ts";
 import { msg } from "../../../input/message.ts";
 import { minorDigits } from "../../../input/writtenAmount.ts";
@@ -25,7 +27,10 @@ import { dayOf, timeOf } from "../books/movement.ts";
 import { billTerms } from "../legacy/billTerms.ts";
 import { localText } from "../site/siteAccounts.ts";
 import { timeInZone } from "../timeInZone.ts";
+import { saleTaxPercentOf } from "./figures.ts";
 import type { IssuedSeries } from "./issuedSeries.ts";
+import { isLedgerLine } from "./lineOrigin.ts";
+import { statusChangeDays } from "./taxDetails.ts";
 
 /** The time for which one account gets one bill. `kept` is the bill that `issued` names, unless it is lost. */
 export type Part = Period & {
@@ -38,6 +43,8 @@ export type Part = Period & {
   readonly hasInferredTerms?: boolean;
   /** Present if dated changes lie within an issued bill's time. Each piece has the settings of its own days. */
   readonly pieces?: readonly Part[];
+  /** The tax status of a piece. It is present if a change of status alters the VAT on the issued bill's sales. */
+  readonly seller?: Pick<TaxDetails, "status" | "recipientNumber">;
 };
 
 export type Calendar = {
@@ -47,6 +54,7 @@ export type Calendar = {
   readonly issued: IssuedSeries;
   readonly currencies: Currencies;
   readonly adjustments?: readonly Adjustment[];
+  readonly bankDetails?: BankDetailsByAccount;
 };
 
 /** The prices that name a currency, in the order in which they replace each other. */
@@ -87,6 +95,25 @@ export async function partsOf(
     from = issued.to;
   }
   return [...parts, ...(await newParts(calendar, account, { from, to: period.to }))];
+}
+
+/**
+ * Divides a new part where its seller's tax status changes, because a bill states only one. It takes the part's draft,
+ * so that an account without sales, or whose status begins with its supply, keeps a single bill.
+ */
+export async function dividedAtStatus(
+  calendar: Calendar,
+  part: Part,
+  draft: Bill | null,
+): Promise<readonly Part[]> {
+  const starts = [part.from];
+  for (const day of draft && part.issued === null ? statusChangeDays(draft, calendar.bankDetails) : []) {
+    const at = await alignedBoundary(calendar, firstOfDate(calendar.time, day, calendar.genesis.intervalMs));
+    if (part.from < at && at < part.to) starts.push(at);
+  }
+  return starts.length === 1
+    ? [part]
+    : starts.map((from, at) => ({ ...part, from, to: starts[at + 1] ?? part.to }));
 }
 
 export async function issuedPart(calendar: Omit<Calendar, "currencies">, issued: BillEntry): Promise<Part> {
@@ -166,33 +193,67 @@ export function ratesFor(settings: BillSettings): NonNullable<Bill["rates"]> {
   );
 }
 
-/** Divides an issued bill's time at each dated change that alters a price, a tax rate or the fee. */
+/** Divides an issued bill's time at each dated change or tax status that alters a price, a tax rate or the fee. */
 function piecesOf(part: Part, kept: Bill, calendar: Omit<Calendar, "currencies">): readonly Part[] {
   const first = firstDayOf(kept);
   const last = dateAt(timeOf(kept), kept.figures.toMs - DAY_MS / 2);
-  const days = part.settings.changes.map(({ from }) => from).filter((day) => first < day && day <= last);
-  if (days.length === 0 || wasAdjustedByHand(part, calendar, { first, last })) return [];
+  const adjusted = adjustmentsFor(part, calendar, { first, last });
+  const recipient = calendar.bankDetails?.[part.account];
 
-  const starts = [part];
-  for (const day of days) {
+  // Earlier releases advised an adjustment for a change within a bill's period, which must not count twice.
+  const settingDays = adjusted.some(({ isAdditional }) => !isAdditional)
+    ? []
+    : part.settings.changes.map(({ from }) => from).filter((day) => first < day && day <= last);
+  const statusDays = adjusted.some(({ isSale, decidesNoDoubt }) => isSale && !decidesNoDoubt)
+    ? []
+    : statusChangeDays(kept, calendar.bankDetails).filter((day) =>
+        altersSales(kept, settingsOn(part.settings, day), recipient, day),
+      );
+  const stated = (day: string) => {
+    if (statusDays[0] === undefined) return {};
+    // The supply, and with it the first status, can begin after the bill's first day.
+    const { status, number } = taxStatusOn(
+      recipient,
+      day < statusDays[0] ? laterDate(statusDays[0], -1) : day,
+    );
+    return { seller: { status, recipientNumber: number } };
+  };
+
+  const starts: Part[] = [{ ...part, ...stated(first) }];
+  for (const day of [...new Set([...settingDays, ...statusDays])].sort()) {
     const settings = settingsOn(part.settings, day);
     const from = firstOfDate(timeOf(kept), day, calendar.genesis.intervalMs);
     const before = starts.at(-1) ?? part;
-    if (!isDeepStrictEqual(ratesFor(settings), ratesFor(before.settings)))
-      starts.push({ ...part, from, settings });
+    if (statusDays.includes(day) || !isDeepStrictEqual(ratesFor(settings), ratesFor(before.settings)))
+      starts.push({ ...part, from, settings, ...stated(day) });
   }
   return starts.map((piece, at) => ({ ...piece, to: starts[at + 1]?.from ?? part.to }));
 }
 
-/** Releases up to 0.4.0 advised an adjustment for a change within a bill's period, which must not count twice. */
-function wasAdjustedByHand(
+/** Returns true if the tax status that begins on a day gives one of a bill's sales another rate. */
+function altersSales(
+  { figures }: Bill,
+  settings: BillSettings,
+  seller: BankDetails | undefined,
+  day: string,
+): boolean {
+  const rateOf = (kind: string, on: string) =>
+    saleTaxPercentOf(settings, kind, taxStatusOn(seller, on).status);
+  return figures.lines.some(
+    (line) =>
+      line.isSale && isLedgerLine(line) && rateOf(line.kind, day) !== rateOf(line.kind, laterDate(day, -1)),
+  );
+}
+
+/** Returns the adjustments that correct an issued bill or some of its days. */
+function adjustmentsFor(
   { account, from }: Part,
   { adjustments = [], issued }: Omit<Calendar, "currencies">,
   { first, last }: Readonly<Record<"first" | "last", string>>,
-): boolean {
+): readonly Adjustment[] {
   return adjustments
-    .filter((one) => one.account === account && !one.isAdditional && one.outages === undefined)
-    .some(
+    .filter((one) => one.account === account && one.outages === undefined)
+    .filter(
       ({ forBill, days }) =>
         issued.numbered(forBill)?.from === from || (days && days.from <= last && first < days.to),
     );

@@ -43,11 +43,7 @@ export function taxDetailsOf(
  * Returns warnings about the bills that are to be issued: details that Article 226 of Directive 2006/112/EC requires
  * and that they lack, and settings that have no effect on them.
  */
-export function taxWarnings(
-  drafts: readonly Bill[],
-  settings: BillSettings,
-  recipients: BankDetailsByAccount,
-): string[] {
+export function taxWarnings(drafts: readonly Bill[], settings: BillSettings): string[] {
   const bills = drafts.filter((bill): bill is StatedBill => bill.taxDetails !== undefined);
   const about = (isMeant: (bill: StatedBill) => boolean, text: (accounts: string) => string) => {
     const accounts = [...new Set(bills.filter(isMeant).map(({ account }) => account))];
@@ -79,18 +75,16 @@ export function taxWarnings(
       (accounts) =>
         msg`sales of the taxable ${accounts} have a rate of 0; check \`taxPercent\` in ${BILL_FILE_NAME}`,
     ),
-    ...about(
-      (bill) => hasStatusChange(bill, recipients),
-      (accounts) =>
-        msg`the tax status of ${accounts} changes within the period, and a bill uses the status of its first day; bill the days before the change separately`,
-    ),
   ];
 }
 
-/** Returns true if a bill has sales, and the seller's tax status changes after its first day. */
-export function hasStatusChange(bill: Bill, recipients: BankDetailsByAccount): boolean {
+/** Returns the days after the first of a bill with sales on which the seller's tax status changes. */
+export function statusChangeDays(bill: Bill, recipients: BankDetailsByAccount = {}): readonly string[] {
+  const days = taxChangeDays(recipients[bill.account]);
+  if (days.length === 0 || !sells(bill)) return [];
+
   const [first, last] = daysOf(bill.figures, bill.style.timeZone);
-  return sells(bill) && taxChangeDays(recipients[bill.account]).some((day) => first < day && day <= last);
+  return days.filter((day) => first < day && day <= last);
 }
 
 function issuerWarnings(bills: readonly StatedBill[], { taxPercent }: BillSettings): string[] {

@@ -19,7 +19,6 @@ const MESSAGES = {
   "bill {0} has other prices or tax rates than bill {1}; if they also apply to issued bills, enter the first day of the change under Details, or in {2}": "bill {0} has other prices or tax rates than bill {1}; if they also apply to issued bills, enter the first day of the change under Details",
   "bill {0} keeps its issuer, bank details and texts; replace it to change them (--replace)": "bill {0} keeps its issuer, bank details and texts; replace it to change them",
   "bill {0} keeps its prices and tax rates; to correct them, enter the first day of the change under Details, or in {1}": "bill {0} keeps its prices and tax rates; to correct them, enter the first day of the change under Details",
-  "the later tax status of account {0} has no effect on bill {1}, which begins earlier; enter the difference with `edso books adjust`": "the later tax status of account {0} has no effect on bill {1}, which begins earlier; enter the difference as an adjustment",
   "bill {0} closed in {1}, and {2} has no exchange rate to {3}": "bill {0} closed in {1}, and the billing details have no exchange rate to {3}",
   "bill {0} of account {1} covers --from {2} --to {3}": "bill {0} of account {1} begins on {2} and ends before {3}",
   "the bills from {0} to {1} would be in {2}, but prices of that time are in {3}; check `changes` in {4}": "the bills from {0} to {1} would be in {2}, but prices of that time are in {3}; check the change of currency under Details",

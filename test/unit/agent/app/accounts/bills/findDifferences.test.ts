@@ -163,6 +163,51 @@ test("a tax status that changes no amount is listed until the bill is corrected"
     assert.equal(await listed(accounts), []);
   }));
 
+const TAXABLE = {
+  bank: { ...NO_BANK_DETAILS, taxStatus: "taxable", taxFrom: "2027-01-04", taxNumber: "ATU1" },
+};
+const TAX = "taxPercent: { usual: 25 }\n";
+const salesOf = ({ bills }) =>
+  bills
+    .filter(({ bill }) => bill.account === "0002")
+    .map(({ bill }) => [bill.taxDetails.status, bill.taxDetails.recipientNumber, ...linesOf(bill)]);
+
+for (const kind of ["community", "street"]) {
+  test(`in a ${kind}, a seller's new bill ends where its tax status changes, and a buyer's does not`, () =>
+    withChangingAccounts(kind, TAX, async (accounts) => {
+      for (const account of ["0001", "0002"]) await accounts.change(account, TAXABLE);
+      const plan = await accounts.bill(0);
+      assert.equal(salesOf(plan), [
+        ["private", "", "-300 at 0 %"],
+        ["taxable", "ATU1", "-100 at 25 %"],
+      ]);
+      assert.equal([plan.bills.length, await listed(accounts, "all")], [3, []]);
+    }));
+
+  test(`in a ${kind}, a tax status from the middle of a billed period counts for its days`, () =>
+    withChangingAccounts(kind, TAX, async (accounts) => {
+      await accounts.bill(0);
+      await accounts.change("0002", TAXABLE);
+      assert.equal(await listed(accounts), ["bill 2: charges 0, VAT 20"]);
+      assert.equal(salesOf(await accounts.bill(0, true)), [
+        ["taxable", "ATU1", "-300 at 0 %", "-100 at 25 %"],
+      ]);
+      assert.equal(await listed(accounts, "all"), []);
+      assert.equal(
+        (await accounts.bill(0)).bills.map(({ standing }) => standing),
+        ["issued", "issued"],
+      );
+    }));
+}
+
+test("a tax status is not settled again after an earlier release's adjustment of the bill's sales", () =>
+  afterFirstBills(async (accounts) => {
+    await accounts.change("0002", TAXABLE);
+    const earlier = { account: "0002", forBill: 2, isSale: true, isAdditional: true };
+    await commitAdjustment(await accounts.open(), adjustmentOf(0, -25, earlier));
+    assert.equal(await listed(accounts), []);
+  }, TAX));
+
 test("only an adjustment of an earlier release takes the place of a change within a bill's period", () =>
   afterFirstBills(async (accounts) => {
     await save(accounts, NEW_PRICE);

@@ -7,7 +7,7 @@ import { asCorrection, isUnchanged } from "../../../../../../agent/app/accounts/
 import { documentOf } from "../../../../../../agent/app/accounts/bills/documentOf.ts";
 import { figuresOf, taxesOf } from "../../../../../../agent/app/accounts/bills/figures.ts";
 import {
-  hasStatusChange,
+  statusChangeDays,
   taxDetailsOf,
   taxWarnings,
 } from "../../../../../../agent/app/accounts/bills/taxDetails.ts";
@@ -254,10 +254,8 @@ test("added lines have their own notes and take no prices, and the previous bala
 });
 
 test("a preview warns of each missing detail, and of each setting without effect", () => {
-  const warnings = (bill: Bill, yaml = "{}", taxFrom = "2026-03-01") => {
-    const recipients = { "0003": { ...NO_BANK_DETAILS, taxStatus: "taxable", taxFrom } };
-    return taxWarnings([bill], parseBillSettings(yaml, "bill.yaml", null) as BillSettings, recipients);
-  };
+  const warnings = (bill: Bill, yaml = "{}") =>
+    taxWarnings([bill], parseBillSettings(yaml, "bill.yaml", null) as BillSettings);
   const plain = billOf([PURCHASE]);
   const sale = line("sold", -1_000, -10, 0, SALE);
   assert.equal([warnings(plain), warnings(billOf([PURCHASE, sale]))], [[], []]);
@@ -273,7 +271,6 @@ test("a preview warns of each missing detail, and of each setting without effect
     ],
     [warnings(billOf([sale], { status: "exempt" })), "--tax-number"],
     [warnings(billOf([sale], { status: "taxable", recipientNumber: "1" })), "a rate of 0"],
-    [warnings(billOf([sale]), "{}", "2026-03-31"), "changes within the period"],
   ] as const;
   for (const [found, text] of cases)
     assert.equal(
@@ -319,9 +316,9 @@ test("a detail is asked for only where a bill needs it", () => {
     [billOf([PURCHASE]), 0, { sold: 19 }],
     [billOf([sale]), 1, { "fed-in": 19 }],
   ].entries())
-    assert.is(taxWarnings([bill], { taxPercent }, {}).length, count, `case ${index}`);
+    assert.is(taxWarnings([bill], { taxPercent }).length, count, `case ${index}`);
   assert.equal(
-    taxWarnings([billOf([PURCHASE]), billOf([taxedSale], seller)], { taxPercent: { sold: 1 } }, {}),
+    taxWarnings([billOf([PURCHASE]), billOf([taxedSale], seller)], { taxPercent: { sold: 1 } }),
     [],
   );
 });
@@ -333,7 +330,7 @@ test("a warning names up to eight accounts, and counts the others", () => {
       account: `${at + 1}`,
       letter: { issuer: "" },
     }));
-    return taxWarnings(bills, { taxPercent: {} }, {})[0].split(" for ")[1];
+    return taxWarnings(bills, { taxPercent: {} })[0].split(" for ")[1];
   };
   const eight = "accounts 1, 2, 3, 4, 5, 6, 7, 8";
   assert.equal([2, 8, 9].map(named), ["accounts 1, 2", eight, `${eight} and 1 more`]);
@@ -357,11 +354,12 @@ test("a seller's status changes within a bill on the days after the first noon o
       fromMs: Date.UTC(2026, 2, 1, from),
       toMs: Date.UTC(2026, 2, 1, to),
     }));
-    return [1, 2, 3, 4, 5].filter((day) =>
-      hasStatusChange(
-        { ...bill, figures: { ...bill.figures, stays } },
-        { "0003": { taxStatus: "taxable", taxFrom: `2026-03-0${day}` } },
-      ),
+    return [1, 2, 3, 4, 5].filter(
+      (day) =>
+        statusChangeDays(
+          { ...bill, figures: { ...bill.figures, stays } },
+          { "0003": { taxStatus: "taxable", taxFrom: `2026-03-0${day}` } },
+        ).length > 0,
     );
   };
   const sale = [line("sold", -1, -1, 0, SALE)];
