@@ -60,7 +60,7 @@ async function adjust(session: Session, named: string, flags: Flags): Promise<vo
     isSale,
     amount: amountOf(session, flags),
   });
-  refuseRepeatedEntry(isEnteredAgain && "the next bill already has this adjustment", flags);
+  refuseRepeatedEntry(isEnteredAgain && "the account already has this adjustment", flags);
 
   const amount = centsText(accounting.settings, Math.abs(preview.cents));
   printLines(session, [

@@ -105,9 +105,12 @@ async function book(session: AccountsSession, sum: string, { on, ...flags }: Boo
   const planned = planTransfer(session, { from, to, amount, date, text });
   if (!("value" in planned)) throw usageError(planned.message, planned.fix);
   const { preview, steps } = planned.value;
-  const isRepeated = preview !== null && preview.repeats > 0;
-  refuseRepeatedEntry(isRepeated && `the account already has a payment of this amount on ${date}`, flags);
-  if (preview?.isWholeCents === false && amount !== "rest")
+  const kind = from === CASH || to === CASH ? "payment" : "transfer";
+  refuseRepeatedEntry(
+    preview.repeats > 0 && `the account already has a ${kind} of this amount on ${date}`,
+    flags,
+  );
+  if (!preview.isWholeCents && amount !== "rest")
     warn(session, [`${sum} has more decimal places than a bill shows`]);
   await confirmAndSubmit(session, planned.value, [
     ...bookingLines(session, steps),

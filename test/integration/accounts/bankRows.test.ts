@@ -3,10 +3,12 @@ import { appendFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { planAdjustment } from "../../../agent/app/accounts/books/planAdjustment.ts";
 import { openCommunity } from "../../../agent/app/community/community.ts";
 import { communityAccounting } from "../../../agent/app/community/communityAccounting.ts";
 import { planChange } from "../../../agent/web/accounts/planChange.ts";
 import { camtOf, entryOf } from "../../support/accounts/bankFiles.ts";
+import { withChangingAccounts } from "../../support/accounts/changingAccounts.ts";
 import { ANNA_IN, ANNA_OUT, BEN_IN, newBills, withCommunity } from "../../support/accounts/communityWorld.ts";
 import { hledgerBalances } from "../../support/accounts/hledger.ts";
 
@@ -270,6 +272,26 @@ test("an adjustment that is entered twice needs --again, unless the first was un
       assert.is(exit, 0);
       assert.match(error, "already has an adjustment of this amount");
     }
+  }));
+
+test("an adjustment is not entered twice after an opposite one, or after the next bill if it names its own", () =>
+  withChangingAccounts("community", "", async (accounts) => {
+    const plan = (request) => (accounting) =>
+      planAdjustment(accounting, {
+        account: "0001",
+        amount: -5_000_000n,
+        text: "Meter",
+        isSale: false,
+        ...request,
+      });
+    const isAgain = async (request) => (await plan(request)(await accounts.open())).isEnteredAgain;
+    await accounts.bill(0);
+    for (const request of [{ amount: 5_000_000n, text: "Key" }, {}, { forBill: 1 }])
+      await accounts.commit(plan(request));
+    assert.equal([await isAgain({}), await isAgain({ forBill: 1 })], [true, true]);
+
+    await accounts.bill(1);
+    assert.equal([await isAgain({}), await isAgain({ forBill: 1 })], [false, true]);
   }));
 
 test("a community's payment that is entered twice needs --again", () =>

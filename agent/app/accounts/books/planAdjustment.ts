@@ -38,7 +38,7 @@ export type AdjustmentRequest = {
 };
 
 export type AdjustmentPlan = LocalPlan<AdjustmentPreview> & {
-  /** True if the next bill has an adjustment with the same amount, text, bill and days. */
+  /** True if the account has an adjustment with the same amount and text for the same bill or days, or else for its next bill. */
   readonly isEnteredAgain: boolean;
 };
 
@@ -84,11 +84,8 @@ export async function planAdjustment(
         msg`the tax rate changes on ${day}; enter one adjustment for the days before, and one for the rest`,
       );
 
-  const equal = await waitingWithAmount(accounting, request);
-  const preview = { account, cents: centsOf(amount, settings), taxPercent, repeats: equal.length };
-  const isEnteredAgain = equal.some(
-    (one) => one.text === text && one.forBill === forBill && isDeepStrictEqual(one.days, days),
-  );
+  const { repeats, isEnteredAgain } = await repeatsOf(accounting, request, text);
+  const preview = { account, cents: centsOf(amount, settings), taxPercent, repeats };
   return { preview, isEnteredAgain, commit: () => commitAdjustment(accounting, adjustment) };
 }
 
@@ -124,15 +121,28 @@ async function correctedEntry({ issued }: Accounting, account: string, number: n
   );
 }
 
-/** Counts the equal adjustments that wait for the next bill. One that was undone has an opposite one. */
-async function waitingWithAmount(
+/** Compares an adjustment with the account's earlier ones. One that was undone has an opposite one. */
+async function repeatsOf(
   { dataDirectory, issued }: Accounting,
-  { account, amount }: AdjustmentRequest,
-): Promise<readonly Adjustment[]> {
+  { account, amount, forBill, days }: AdjustmentRequest,
+  text: string,
+): Promise<{ readonly repeats: number; readonly isEnteredAgain: boolean }> {
   const own = (await readAdjustments(dataDirectory)).filter((one) => one.account === account);
   const waiting = await issued.unbilled(own);
-  const having = (wanted: bigint) => waiting.filter(({ microCoins }) => microCoins === `${wanted}`);
-  return having(amount).slice(having(-amount).length);
+  const countOf = (wanted: bigint) => waiting.filter(({ microCoins }) => microCoins === `${wanted}`).length;
+
+  // The same charge may come with every bill, but a bill or a day is corrected only once.
+  const last = (forBill === undefined && days === undefined ? waiting : own)
+    .filter((one) => one.forBill === forBill && isDeepStrictEqual(one.days, days))
+    .findLast((one) =>
+      one.microCoins === `${amount}`
+        ? one.text === text
+        : one.microCoins === `${-amount}` && one.text.endsWith(`: ${text}`),
+    );
+  return {
+    repeats: Math.max(0, countOf(amount) - countOf(-amount)),
+    isEnteredAgain: last?.microCoins === `${amount}`,
+  };
 }
 
 async function assertCorrectable(

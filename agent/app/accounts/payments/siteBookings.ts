@@ -38,8 +38,8 @@ export type Transfer = Pick<Booking, "from" | "to"> & {
   readonly text: string;
 };
 
-/** Plans a transfer between any two accounts. The preview is null unless money enters or leaves the site. */
-export function planTransfer(site: OpenAccounts, transfer: Transfer): Parsed<StepsPlan<PaymentCheck | null>> {
+/** Plans a transfer between any two accounts. */
+export function planTransfer(site: OpenAccounts, transfer: Transfer): Parsed<StepsPlan<PaymentCheck>> {
   const { siteAccounts, settings } = site;
   const { from, to, date, text } = transfer;
   const checkedText = parsePaymentText(text);
@@ -72,12 +72,17 @@ export function planTransfer(site: OpenAccounts, transfer: Transfer): Parsed<Ste
     stage: (change) => changeBillTexts(change, { bookings: { [key]: text } }),
   };
   const store = () => commitTo(site.store)(stored.action, stored.stage);
-  return {
-    value:
-      reason === "other"
-        ? planSteps(site, steps, null, store)
-        : planSteps(site, steps, checked.value, store, "payments"),
-  };
+  if (reason !== "other") return { value: planSteps(site, steps, checked.value, store, "payments") };
+
+  const repeats = eventsOf(siteAccounts, "book").filter(
+    (one) =>
+      one.reason === reason &&
+      one.from === from &&
+      one.to === to &&
+      one.amount === amount &&
+      one.at === booking.at,
+  ).length;
+  return { value: planSteps(site, steps, { ...checked.value, repeats }, store) };
 }
 
 /**

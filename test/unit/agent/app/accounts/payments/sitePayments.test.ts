@@ -113,7 +113,7 @@ test("a transfer stores its text, and the history lists it as a payment only if 
     for (const [from, to, reason, preview, bookings] of [
       ["cash", "0001", "payment", check, booked("payment", "1000000")],
       ["0001", "cash", "refund", check, booked("refund", "-1000000")],
-      ["0001", "house", "other", null, []],
+      ["0001", "house", "other", check, []],
     ]) {
       const { value } = transferOf(site, from, to, EURO);
       assert.equal(
@@ -125,6 +125,19 @@ test("a transfer stores its text, and the history lists it as a payment only if 
     }
     assert.equal(Object.values((await readBillTexts(dataDirectory)).bookings), Array(3).fill("Key deposit"));
   }));
+
+test("a transfer between accounts counts its equals of the same day", () => {
+  const equal = { kind: "book", reason: "other", from: "0001", to: "house", amount: EURO, at: NOON };
+  const others = [
+    { from: "0002" },
+    { to: "0002" },
+    { amount: 2n * EURO },
+    { at: NOON - 96 },
+    { reason: "tariff" },
+  ];
+  const events = [equal, ...others.map((other) => ({ ...equal, ...other }))];
+  assert.is(transferOf(siteOf({ events }), "0001", "house", EURO).value.preview.repeats, 1);
+});
 
 test("a transfer fails if another change of the accounts came first", () => {
   const { value } = transferOf(siteOf({ store: { commit: async () => false } }), "cash", "0001", EURO);
