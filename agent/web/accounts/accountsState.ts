@@ -52,7 +52,10 @@ export async function accountsState(accounting: Accounting): Promise<StoredState
   };
   if (accounting.kind === "street") {
     const refusal = whyNotTreasurer(accounting).then((why) => why ?? whyNotCurrent(accounting.street));
-    damage.push(...[(await refusal.catch(orNone)) ?? []].flat());
+    // Without the agent's answer, these may be a neighbour's screens.
+    const orDamage = (error: unknown) =>
+      isAgentError(error) && error.code.startsWith("API_") ? Promise.reject(error) : orNone(error);
+    damage.push(...[(await refusal.catch(orDamage)) ?? []].flat());
   }
   if (accounting.kind === "community") damage.push(...[whyClosed(dataDirectory) ?? []].flat());
   const [records] = await accounting.records(ONLY_OPEN).then((one) => [one], orNone);

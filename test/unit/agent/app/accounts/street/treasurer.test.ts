@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
+import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
 import {
   assertCurrent,
   submitPlanned,
@@ -17,6 +18,7 @@ import {
   whyNotCurrent,
 } from "../../../../../../agent/app/accounts/street/treasurer.ts";
 import { AgentError } from "../../../../../../agent/core/errors.ts";
+import { accountsState } from "../../../../../../agent/web/accounts/accountsState.ts";
 import {
   ADMIN,
   ASH,
@@ -135,6 +137,20 @@ testInDirectory("a reader learns of another treasurer and of a missing confirmat
   const streets = [await streetWith(other), await streetWith(other, 5), waiting, await streetWith({})];
   assert.equal(await Promise.all(streets.map(lacksConfirmation)), [true, false, false, false]);
 });
+
+testInDirectory(
+  "a neighbour's web UI shows no accounts if the agent fails to name the treasurer",
+  async (directory) => {
+    const street = await inventedStreet(directory, { view: heldBy(ELM), blocks: [{}] });
+    const { agent } = street.modules;
+    const accounting = await streetAccounting(street);
+    assert.equal((await accountsState(accounting)).accounts, []);
+
+    const answers = [failing("API_REFUSED"), agent.treasurer];
+    agent.treasurer = () => (answers.length > 1 ? answers.shift() : answers[0])();
+    await failsWith(() => accountsState(accounting), "API_REFUSED");
+  },
+);
 
 testInDirectory(
   "an overtaken change says what is taken, and lost SEPA files stop new ones",
