@@ -39,13 +39,12 @@ export function lateEntriesIn({ header, body }: Block): readonly LateEntry[] {
   return [...corrections, ...arrears];
 }
 
-/** What a home settles with its own supplier is on no bill, so it is left out. */
 export function limitedEnergyIn(block: Block): readonly LimitedEnergy[] {
   return lateEntriesIn(block).flatMap(({ correction, outage: { from, to }, booked }) => {
-    const { member, against, basis, isDirect } = correction;
+    const { member, against, basis } = correction;
     const { generated = 0n, consumed = 0n } = (against === "quarantined" ? correction : basis?.apart) ?? {};
     const overRating = basis?.overRating ?? 0n;
-    if (isDirect || (generated === 0n && consumed === 0n && overRating === 0n)) return [];
+    if (generated === 0n && consumed === 0n && overRating === 0n) return [];
     return { member, from, to, booked, overRating, excludedGenerated: generated, excludedConsumed: consumed };
   });
 }

@@ -5,7 +5,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import { houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
-import { HOUR_MS, hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
+import { type BilledStreet, HOUR_MS, hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { withTreasurer } from "../../support/accounts/billedTreasurer.ts";
 import { hledgerBalances } from "../../support/accounts/hledger.ts";
 import { hasPrograms } from "../../support/runner/hasPrograms.ts";
@@ -116,29 +116,34 @@ test("a street's doubtful bills wait despite --yes, and any gateway accepts the 
     );
   }, PLAN));
 
+/** Lets the consumption meter of dep2 fail, and replaces it after some time with its last known reading. */
+async function replaceDeadMeter(billed: BilledStreet, wait: () => Promise<void>): Promise<void> {
+  const { consumption, agent } = billed.street.gateway("dep2");
+  const lastWh = Number((await consumption.sample()).activeEnergyImport);
+  const oldSerial = enrolmentOf("dep2").body.meters[1]!.serial;
+  consumption.fail("DRIVER_TIMEOUT");
+  await wait();
+
+  consumption.fail(null);
+  consumption.set(0n);
+  const swap = {
+    role: "consumption",
+    oldSerial,
+    newSerial: "new",
+    oldEndWh: [lastWh],
+    newStartWh: [0],
+  } as const;
+  assert.is((await agent.governance.swapMeter(swap)).kind, "accept");
+  for (let block = 0; block < 5; block += 1) await billed.nextBlock();
+}
+
 test("a dead meter's energy is proposed after its replacement, and homes that used nothing have no doubt", () => {
   const first = hourAt("2026-01-20");
   const steady = Array.from({ length: 24 }, (_, hour) => [`dep2 ${first + hour}`, [0, 500]]);
   const plan = { from: "2026-01-20", until: "2026-01-21", planted: Object.fromEntries(steady) };
 
   return withTreasurer(async ({ ok, use, jumpTo, billed }) => {
-    const { consumption, agent } = billed.street.gateway("dep2");
-    const lastWh = Number((await consumption.sample()).activeEnergyImport);
-    const oldSerial = enrolmentOf("dep2").body.meters[1]!.serial;
-    consumption.fail("DRIVER_TIMEOUT");
-    await use("2026-01-23", {});
-
-    consumption.fail(null);
-    consumption.set(0n);
-    const swap = {
-      role: "consumption",
-      oldSerial,
-      newSerial: "new",
-      oldEndWh: [lastWh],
-      newStartWh: [0],
-    } as const;
-    assert.is((await agent.governance.swapMeter(swap)).kind, "accept");
-    for (let block = 0; block < 5; block += 1) await billed.nextBlock();
+    await replaceDeadMeter(billed, () => use("2026-01-23", {}));
     await jumpTo("2026-01-24");
 
     // The home has used 500 Wh in each hour, and no meter has counted that for more than two days.
@@ -150,6 +155,36 @@ test("a dead meter's energy is proposed after its replacement, and homes that us
     assert.equal(rowsOf({ doubts } as BillsView), [["0002", "missing-counter", hours * 500, hours * 16]]);
   }, plan);
 });
+
+for (const [when, diesAt, doubted] of [
+  ["in the evening is proposed", "18:00", [["0002", "missing-counter", 6_000, 192]]],
+  ["in the home's idle hours causes no doubt", "02:00", []],
+] as const)
+  test(`the energy of a meter that is dead ${when}`, () => {
+    // The home uses 3 kWh in each of the hours from 19:00 to 21:00, and nothing otherwise.
+    const first = hourAt("2026-01-20");
+    const until = `2026-01-21 ${diesAt}`;
+    const hours = Array.from({ length: 48 }, (_, hour) => [
+      `dep2 ${first + hour}`,
+      [0, [19, 20].includes(hour % 24) ? 3_000 : 0],
+    ]);
+
+    return withTreasurer(
+      async ({ ok, jumpTo, billed }) => {
+        await replaceDeadMeter(billed, async () => {
+          for (let block = 0; block < 4; block += 1) await billed.nextBlock();
+        });
+        await jumpTo("2026-01-23");
+
+        const view: BillsView = JSON.parse(
+          await ok("bill --all --from 2026-01-20 --to 2026-01-23 --draft --json"),
+        );
+        assert.equal(rowsOf({ doubts: [], ...view }), doubted);
+        assert.not.ok(view.bills.some(({ bill }) => bill.doubts));
+      },
+      { from: "2026-01-20", until, planted: Object.fromEntries(hours) },
+    );
+  });
 
 test("a site's bill waits for a wrong meter, and the ledger's balance follows the decision", () =>
   withBilledHouse(async ({ directory, past, until, ok, code, balance }) => {

@@ -14,8 +14,10 @@ import type { Household } from "../street/households.ts";
 import type { StreetAccounts } from "../street/streetAccounts.ts";
 import { addToScan, type BlockScan, openScan } from "./blockScan.ts";
 import { addFinding, overlapsOf } from "./findings.ts";
-import { type LedgerSearch, statedIn } from "./ledgerSearch.ts";
-import { type Gap, gapFigures, isPaidToOwnSupplier, type SettledRuns } from "./unsettledGaps.ts";
+import { isPaidToOwnSupplier, type LedgerSearch, statedIn } from "./ledgerSearch.ts";
+import { shareOf } from "./proposedEnergy.ts";
+import type { SettledRuns } from "./unsettledGaps.ts";
+import { countedImport, type Gap, runsAtSameHours, usualImport } from "./usualEnergy.ts";
 
 const CAUSE = "between-households";
 
@@ -54,11 +56,11 @@ async function findBetween(
   const [first] = settled.runs.toSorted((one, other) => one.from - other.from);
   if (first === undefined) return;
 
-  // The counters also include a gap before the removal, which is a doubt of its own.
   const { left, last } = await departureOf(street, former);
   const between = { from: left, to: first.from };
   const gap: Gap = { from: last?.to ?? left, to: first.from, start: last?.end ?? [], end: first.start };
-  if (isPaidToOwnSupplier(search, between)) return;
+  if (left >= first.from || isPaidToOwnSupplier(search, left)) return;
+  const lacking = { ...between, wh: await importAfter(search, former, settled, gap, left) };
 
   // Until a dated move says otherwise, the next household pays, because a move-out is signed on the day of the move.
   const movedIn = next.tenancy?.from ?? -Infinity;
@@ -74,9 +76,28 @@ async function findBetween(
     if (!time || !part || stated.some(({ meter }) => meter === former.member)) continue;
 
     const times = [{ ...time, meter: former.member }];
-    const figures = gapFigures(search, settled, gap, time, part);
+    const figures = shareOf(search, lacking, time, part);
     if (figures.wh !== 0n) addFinding(search.findings, part, { ...time, ...figures, cause: CAUSE, times });
   }
+}
+
+/** Returns the import less the export of the part of a gap that follows the former membership. */
+async function importAfter(
+  search: LedgerSearch,
+  former: Household,
+  settled: SettledRuns,
+  gap: Gap,
+  left: number,
+): Promise<bigint | null> {
+  const counted = countedImport(settled, gap);
+  if (counted === null) return usualImport(settled, { from: left, to: gap.to });
+
+  // The counters also include a gap before the removal, whose own doubt proposes the former household's usual energy.
+  const before = { from: gap.from, to: left };
+  const runs = await runsAtSameHours(search, former, before);
+  const byTime = (counted * BigInt(left - gap.from)) / BigInt(gap.to - gap.from);
+  const rest = counted - (usualImport({ ...settled, runs }, before) ?? byTime);
+  return rest * counted < 0n ? 0n : rest;
 }
 
 /** The first reading, or the day of the move, can become known after its time was billed. The next bill then answers. */

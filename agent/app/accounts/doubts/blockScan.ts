@@ -3,12 +3,11 @@
 import type { FinalBlock, LateSpan } from "../../../core/ledger/reports/difference.ts";
 import type { LedgerState } from "../../../core/ledger/state/state.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
+import type { MeterRole } from "../../../core/membership/meterRoles.ts";
 import { rosterOf } from "../../../core/membership/roster.ts";
 import type { BoundaryRegisters } from "../../../core/metering/boundaryRegisters.ts";
 import { oldestOpen } from "../../../core/metering/coverage.ts";
 import { laterInterval } from "../../../core/metering/interval.ts";
-import { latePeriodOf } from "../../../core/site/tenancy.ts";
-import { readBlocks } from "../../ledger/reader/blocks.ts";
 import type { LedgerStates } from "../../ledger/reader/states.ts";
 import { type LateEntry, type LimitedEnergy, lateEntriesIn, limitedEnergyIn } from "../lateEntries.ts";
 import { addRun, type Run } from "../site/tally.ts";
@@ -16,8 +15,9 @@ import type { Household } from "../street/households.ts";
 import { openingState, type StreetAccounts } from "../street/streetAccounts.ts";
 import { overlapsOf, type Span } from "./findings.ts";
 import type { Owner } from "./ledgerSearch.ts";
-import { type CatchUp, lastsForADay, type SettledIn } from "./missingCounters.ts";
+import type { CatchUp } from "./missingCounters.ts";
 import type { SettledRuns } from "./unsettledGaps.ts";
+import { runsIn } from "./usualEnergy.ts";
 
 export type BlockScan = {
   /** The first interval of its blocks. */
@@ -28,15 +28,12 @@ export type BlockScan = {
   last: Pick<LedgerState, "height" | "nextInterval">;
   readonly byKey: ReadonlyMap<MemberId, SettledRuns>;
   readonly limited: LimitedEnergy[];
-  /** The late readings of a day or more. */
   readonly catchUps: (CatchUp & { readonly member: MemberId })[];
   /** The late energy of more than 35 days. */
   readonly longGaps: LateEntry[];
   /** The late energy that this gateway cannot settle finally. */
   readonly unchecked: (LateSpan & { readonly booked: number })[];
 };
-
-const NO_ENERGY = { consumed: 0n, generated: 0n, amount: 0n };
 
 /** Begins a scan at the {@link openingState} of an interval. */
 export async function openScan({ ledger, households }: StreetAccounts, from: number): Promise<BlockScan> {
@@ -56,23 +53,20 @@ export function addToScan(scan: BlockScan, block: FinalBlock, intervalMs: number
   for (const entry of lateEntriesIn(block)) {
     const { correction, outage } = entry;
     const late = { ...outage, member: correction.member, since: correction.basis?.since };
-    if (late.start.length > 0 && lastsForADay(late, intervalMs)) scan.catchUps.push(late);
+    if (late.start.length > 0) scan.catchUps.push(late);
     if (outage.from < oldestOpen(outage.to, intervalMs)) scan.longGaps.push(entry);
   }
   scan.unchecked.push(...(block.final?.unchecked ?? []).map((span) => ({ ...span, booked })));
 }
 
-/** Reads a household's earlier runs from the blocks, with the meters that it had then. */
-export function settledInBlocks({ ledger }: StreetAccounts, owner: Owner): SettledIn {
-  return async ({ from, to }) => {
-    const first = await openingState(ledger, from);
-    const byKey = settledRuns({ ...ledger, head: first }, [owner], first);
-    for await (const { block } of readBlocks(ledger.source, first.height + 1, ledger.head.height)) {
-      if (block.header.from > to) break;
-      addRuns(byKey, block);
-    }
-    return byKey.values().next().value ?? { roles: [], runs: [] };
-  };
+/** Returns the roles of a household's meters in the last of some states that lists it. */
+export function rolesIn(
+  { context }: LedgerStates,
+  { keys }: Owner,
+  states: readonly LedgerState[],
+): readonly MeterRole[] {
+  const members = states.flatMap(({ roster }) => rosterOf(context.genesis, roster).members);
+  return members.findLast(({ id }) => keys.has(id))?.meters.map(({ role }) => role) ?? [];
 }
 
 export function ownersOf(households: readonly Household[]): readonly Owner[] {
@@ -98,9 +92,6 @@ function settledRuns(
   owners: readonly Owner[],
   state: LedgerState,
 ): ReadonlyMap<MemberId, SettledRuns> {
-  const members = [state, ledger.head].flatMap(
-    ({ roster }) => rosterOf(ledger.context.genesis, roster).members,
-  );
   const flat = (boundary: BoundaryRegisters | null | undefined) => boundary?.registers.flat() ?? [];
 
   return new Map(
@@ -118,22 +109,16 @@ function settledRuns(
             runs.push({ from, to, start: flat(gap ? gap.after : before), end: flat(before) });
         }
       }
-      const roles = members.findLast(({ id }) => owner.keys.has(id))?.meters.map(({ role }) => role) ?? [];
-      const settled = { owner, roles, runs, expectedTo: 0 };
+      const settled = { owner, roles: rolesIn(ledger, owner, [state, ledger.head]), runs, expectedTo: 0 };
       return [...owner.keys].map((key) => [key, settled] as const);
     }),
   );
 }
 
 function addRuns(byKey: ReadonlyMap<MemberId, SettledRuns>, block: FinalBlock): void {
-  for (const { correction, outage } of lateEntriesIn(block))
-    if (outage.start.length > 0) addRun(byKey.get(correction.member)?.runs ?? [], outage);
+  for (const { member, run } of runsIn(block)) addRun(byKey.get(member)?.runs ?? [], run);
 
-  for (const { interval, readings, outcome } of block.body.intervals) {
-    for (const { reading } of readings)
-      if (reading.content.kind === "measured")
-        addRun(byKey.get(reading.member)?.runs ?? [], latePeriodOf(reading, NO_ENERGY));
+  for (const { interval, outcome } of block.body.intervals)
     for (const own of outcome.missing.flatMap(({ member }) => byKey.get(member) ?? []))
       own.expectedTo = interval + 1;
-  }
 }

@@ -24,6 +24,7 @@ import {
   blocksIn,
   chargeFor,
   homesPaySupplier,
+  isPaidToOwnSupplier,
   type LedgerSearch,
   nextAnswer,
   type Prices,
@@ -57,7 +58,7 @@ export async function findMissingPrices(search: LedgerSearch): Promise<void> {
     );
     const known = new Map<number, Prices | null>();
     await findInLines(search, without(span, inForce), (line) => {
-      if (line.price !== null || line.amount !== 0n || line.direct !== undefined) return null;
+      if (!lacksPrice(line)) return null;
       if (!known.has(line.interval)) known.set(line.interval, pricesIn(search, line.interval));
       return unpriced(search, line, known.get(line.interval) ?? null);
     });
@@ -140,6 +141,17 @@ async function findInLines(
           const finding = { ...figures, from, to: from + 1, wh, isSale: isSale(line) };
           addFinding(search.findings, partAt(search, owner, from, booked), finding);
         }
+}
+
+/** Returns what the bills charge for a line, including what is proposed for a missing answer or missing prices. */
+export function chargedFor(search: LedgerSearch, line: Line): bigint {
+  if (line.direct !== undefined) return isPaidToOwnSupplier(search, line.interval) ? 0n : -line.direct;
+  if (!lacksPrice(line)) return -changeOf(line);
+  return unpriced(search, line, pricesIn(search, line.interval))?.proposed ?? 0n;
+}
+
+function lacksPrice({ price, amount, direct }: Line): boolean {
+  return price === null && amount === 0n && direct === undefined;
 }
 
 export function isSale({ kind, received, given, cause }: Line): boolean {

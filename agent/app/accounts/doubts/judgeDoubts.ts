@@ -42,7 +42,7 @@ export function judgeDoubts(
   const open: Doubt[] = [];
   const decided = new Map<Part, readonly DecidedDoubt[]>();
   for (const [part, own] of findings)
-    for (const finding of own.filter(({ stake }) => stake !== 0n)) {
+    for (const finding of own.filter((one) => isDoubt(part, one))) {
       const doubt = doubtOf(part, finding, intervalMs);
       const { id, account: _, ...stated } = doubt;
       const outcome =
@@ -68,12 +68,21 @@ function byRule({ proposedCents }: Doubt, rule: Decision["always"]): Outcome {
 
 /** A small amount is credited if it favours the household, and is otherwise charged only to take back a credit. */
 function bySize({ settings }: Part, { cause, stake, proposed }: Finding): Outcome {
-  const threshold = microCoinsOf(THRESHOLDS[settings.currency ?? ""] ?? "1");
-  if (stake === null || stake >= threshold || stake <= -threshold) return null;
+  if (stake === null || !isSmall(settings, stake)) return null;
 
   // The stake of a missing answer includes the supplier's energy, which no bill has charged.
   const amount = cause === "no-answer" ? (proposed ?? 0n) : stake;
   return { cents: centsOf(takesBack(cause) ? amount : least(amount, 0n), settings), decidedBy: "threshold" };
+}
+
+/** Every replacement switches a meter off for a while, so a small shortfall against its usual energy is no doubt. */
+function isDoubt({ settings }: Part, { cause, stake }: Finding): boolean {
+  return cause === "missing-counter" && stake !== null ? !isSmall(settings, stake) : stake !== 0n;
+}
+
+function isSmall({ currency }: Part["settings"], amount: bigint): boolean {
+  const threshold = microCoinsOf(THRESHOLDS[currency ?? ""] ?? "1");
+  return -threshold < amount && amount < threshold;
 }
 
 function ruleKey({ account, cause }: Readonly<Record<"account" | "cause", string>>): string {

@@ -12,6 +12,7 @@ import { HOUSE } from "../../../core/market/siteAccount.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import type { Policy, PriceStep } from "../../../core/membership/policy.ts";
 import { choiceOf, type SharingChoice } from "../../../core/membership/sharing.ts";
+import type { MismatchPeriod } from "../../../core/metering/mismatchPeriods.ts";
 import { DAY_MS, intervalIndex, pricePerKwh } from "../../../core/units.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { heightReaching, readBlocks } from "../../ledger/reader/blocks.ts";
@@ -39,6 +40,8 @@ export type LedgerSearch = {
   /** The time of all scopes, as far as this gateway has its blocks. */
   readonly held: readonly Span[];
   readonly policies: readonly Policy[];
+  /** The periods for which gateways have reported a meter, by its owner's keys. */
+  readonly reported: Map<Owner["keys"], readonly MismatchPeriod[]>;
   readonly findings: Findings;
 };
 
@@ -81,7 +84,7 @@ export async function ledgerSearch(
 
   // A gap or a report can concern a time long before the bills, whose prices its proposal needs.
   const policies = await policiesHeld(ledger, () => true);
-  return { ledger, source, owners, scopes, held, policies, findings: new Map() };
+  return { ledger, source, owners, scopes, held, policies, reported: new Map(), findings: new Map() };
 }
 
 /** Returns the part whose bill includes an owner's energy of an interval, which the ledger may have booked later. */
@@ -206,6 +209,11 @@ export function homesPaySupplier(search: LedgerSearch, policy: Policy | undefine
   const { context, head } = search.ledger;
   if (policy === undefined || supplierPayerUnder(context.genesis, head, policy) !== "homes") return false;
   return (choiceOf(policy.tariff) ?? nextAnswer(search, policy.from)) !== "joint";
+}
+
+/** Returns true if no bill has the supplier's energy of an interval. */
+export function isPaidToOwnSupplier(search: LedgerSearch, interval: number): boolean {
+  return homesPaySupplier(search, policyIn(search, interval));
 }
 
 /** Returns the prices of an interval. One without prices gets the next ones that were set, at the same time of the week. */

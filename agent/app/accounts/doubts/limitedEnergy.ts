@@ -7,13 +7,15 @@
 import { HOUR_MS } from "../../../core/units.ts";
 import type { LimitedEnergy } from "../lateEntries.ts";
 import { addFinding, UNKNOWN_SIZE } from "./findings.ts";
-import { type LedgerSearch, ownerOf, partAt, supplierCharge } from "./ledgerSearch.ts";
+import { isPaidToOwnSupplier, type LedgerSearch, ownerOf, partAt, supplierCharge } from "./ledgerSearch.ts";
 
 /** The ledger believes this power of any connection. @source docs/reference/protocol/late-energy.md, "Plausibility limits" */
 const PLAUSIBLE_W = 100_000;
 
 export function findLimitedEnergy(search: LedgerSearch, limited: LimitedEnergy): void {
   const { member, from, to, booked, overRating, excludedGenerated, excludedConsumed } = limited;
+  if (isPaidToOwnSupplier(search, to - 1)) return;
+
   const part = partAt(search, ownerOf(search, member), to - 1, booked);
   const span = { from, to };
   const add = addFinding.bind(null, search.findings, part);

@@ -7,25 +7,18 @@
 import { mismatchReportsFile } from "../../../config/stored/mismatchReportsFile.ts";
 import { least } from "../../../core/integers.ts";
 import type { Block } from "../../../core/ledger/blocks/block.ts";
-import { changeOf, statementLines } from "../../../core/ledger/reports/statementLine.ts";
+import { statementLines } from "../../../core/ledger/reports/statementLine.ts";
 import { oldestOpen } from "../../../core/metering/coverage.ts";
 import { type MismatchPeriod, PPM, periodKey } from "../../../core/metering/mismatchPeriods.ts";
-import { firstOfDate } from "../../../input/calendar.ts";
 import { type Part, without } from "../bills/runParts.ts";
 import { limitedEnergyIn } from "../lateEntries.ts";
-import {
-  addFinding,
-  type Finding,
-  isWithin,
-  type MeterTime,
-  overlapsOf,
-  type Span,
-  UNKNOWN_SIZE,
-} from "./findings.ts";
+import { chargedFor } from "./doubtfulPrices.ts";
+import { addFinding, type Finding, isWithin, type MeterTime, type Span, UNKNOWN_SIZE } from "./findings.ts";
 import {
   asPeriod,
   blocksIn,
   inCurrencyOf,
+  isPaidToOwnSupplier,
   type LedgerSearch,
   meterNames,
   type Owner,
@@ -34,6 +27,7 @@ import {
   unstatedTimes,
 } from "./ledgerSearch.ts";
 import { findNeighbourTrades, type WrongCounter } from "./neighbourTrades.ts";
+import { byEarlierAmounts } from "./proposedEnergy.ts";
 
 /** What a meter counted in each direction, and what its owner was billed. The index is 1 for export. */
 type Counted = {
@@ -50,12 +44,16 @@ type Counted = {
   isBehindGridMeter: boolean;
 };
 
-/** @param pointNamed returns the owner of a site's metering point */
-export async function findMiscountedEnergy(
+/**
+ * Adds the gateways' reports to a search.
+ *
+ * @param pointNamed returns the owner of a site's metering point
+ */
+export function readReports(
   search: LedgerSearch,
   dataDirectory: string,
   pointNamed: (name: string) => Owner | undefined,
-): Promise<void> {
+): void {
   const kept = mismatchReportsFile(dataDirectory).read();
   if (kept === null)
     for (const { part } of search.scopes)
@@ -74,7 +72,12 @@ export async function findMiscountedEnergy(
       if (owner) reported.set(owner, (reported.get(owner) ?? new Map()).set(periodKey(period), period));
     }
 
-  for (const [owner, periods] of reported) await findInPeriods(search, owner, [...periods.values()]);
+  for (const [owner, periods] of reported) search.reported.set(owner.keys, [...periods.values()]);
+}
+
+export async function findMiscountedEnergy(search: LedgerSearch): Promise<void> {
+  for (const owner of search.owners)
+    await findInPeriods(search, owner, search.reported.get(owner.keys) ?? []);
 }
 
 async function findInPeriods(
@@ -103,7 +106,7 @@ async function findInPeriods(
 
     for (const span of spans)
       for (const { part, meter, ...open } of await unstatedTimes(search, owner, cause, span, names, isExport))
-        for (const { time, figures } of byAdjustments(search, part, open))
+        for (const { time, figures } of await byEarlierAmounts(search, part, open))
           for (const finding of await findingsOf(search, owner, period, { ...time, meter }, part))
             addFinding(search.findings, part, { ...finding, ...figures });
 
@@ -121,28 +124,13 @@ async function findInPeriods(
   }
 }
 
-function causeOf({ cause, factorPpm }: MismatchPeriod): Finding["cause"] {
+export function causeOf({ cause, factorPpm }: MismatchPeriod): Finding["cause"] {
   return cause === "scale" && factorPpm === 0 ? "uncounted" : cause;
 }
 
 /** Returns true if a period concerns only export, false if only import, and undefined if both. */
-function directionOf({ cause, role }: MismatchPeriod): boolean | undefined {
+export function directionOf({ cause, role }: MismatchPeriod): boolean | undefined {
   return cause === "scale" && role !== "grid" ? role === "generation" : undefined;
-}
-
-/** Divides a time by the adjustments that may have corrected the meter already. Their days wait, with no change proposed. */
-function byAdjustments({ source }: LedgerSearch, { account }: Part, open: Span) {
-  const intervalOf = (day: string) => firstOfDate(source.time, day, source.genesis.intervalMs);
-  const adjusted = source.adjustments.flatMap(({ days, decidesNoDoubt, ...one }) =>
-    days && !decidesNoDoubt && one.account === account
-      ? { from: intervalOf(days.from), to: intervalOf(days.to) }
-      : [],
-  );
-
-  return [
-    ...without(asPeriod(open), adjusted).map((time) => ({ time, figures: {} })),
-    ...overlapsOf([open], adjusted).map((time) => ({ time, figures: { stake: null, proposed: 0n } })),
-  ];
 }
 
 async function findingsOf(
@@ -162,6 +150,8 @@ async function findingsOf(
   if (cause === "uncounted" || counted.wh.every((wh) => wh === 0n))
     return [{ ...known, ...UNKNOWN_SIZE, isSale: directionOf(period) ?? false }];
 
+  // Without a joint contract, the doubt about the missing answer already proposes to charge nothing.
+  const isCertain = cause !== "direction" && !isPaidToOwnSupplier(search, time.from);
   return wrongCounters(period, counted).flatMap(({ isExport: isSale, ownWh: own, realWh: real }) => {
     const side = isSale ? 1 : 0;
 
@@ -171,7 +161,7 @@ async function findingsOf(
       counted.billedWh[side] > 0n
         ? inCurrencyOf(search, part, (wh * counted.charged[side]) / counted.billedWh[side], time.from)
         : supplierCharge(search, time, wh, isSale, part);
-    return wh === 0n ? [] : { ...known, isSale, wh, stake, proposed: cause === "direction" ? 0n : stake };
+    return wh === 0n ? [] : { ...known, isSale, wh, stake, proposed: isCertain ? stake : 0n };
   });
 }
 
@@ -212,7 +202,7 @@ async function countedIn(
   if (time.from < base.nextInterval) return counted;
 
   for await (const block of blocksIn(search, { from: time.from, to: Number.POSITIVE_INFINITY })) {
-    addBlock(counted, block, owner, period, time);
+    addBlock(search, counted, block, owner, period, time);
     counted.until = block.header.to + 1;
     const isClosed = oldestOpen(block.header.to, context.genesis.intervalMs) > time.to;
     if (isClosed || counted.intervals >= time.to - time.from) break;
@@ -222,6 +212,7 @@ async function countedIn(
 
 /** A catch-up reading that reaches beyond the time counts in proportion. */
 function addBlock(
+  search: LedgerSearch,
   counted: Counted,
   block: Block,
   { keys }: Owner,
@@ -253,6 +244,6 @@ function addBlock(
     if (line.received > 0n === line.given > 0n) continue;
     const side = line.given > 0n ? 1 : 0;
     counted.billedWh[side] += line.received + line.given;
-    counted.charged[side] -= changeOf(line);
+    counted.charged[side] += chargedFor(search, line);
   }
 }

@@ -1,99 +1,112 @@
 /**
- * Finds the energy that a catch-up reading lacks because one counter does not continue across its gap: its meter has
- * died or was removed, or the gateway had lost its last value. A counter that continues is believed, however little it
- * has advanced, so an empty home causes no doubt.
+ * Finds the energy that a late reading lacks because one counter does not continue across its gap: its meter has died
+ * or was removed, the gateway had lost its last value, or it was reported to have stood still. Any other counter is
+ * believed, however little it has advanced, so an empty home causes no doubt.
  *
  * @source docs/reference/doubts.md, "Causes"
  */
 
-import { DAY_MS } from "../../../core/units.ts";
-import { addFinding, overlapsOf, type Span } from "./findings.ts";
-import { type LedgerSearch, meterNames, supplierCharge, unstatedTimes } from "./ledgerSearch.ts";
+import type { MeterRole } from "../../../core/membership/meterRoles.ts";
+import type { MismatchPeriod } from "../../../core/metering/mismatchPeriods.ts";
+import { HOUR_MS } from "../../../core/units.ts";
+import { overlapsOf, type Span } from "./findings.ts";
+import type { LedgerSearch } from "./ledgerSearch.ts";
+import { causeOf, directionOf } from "./miscountedEnergy.ts";
+import { proposeEnergy } from "./proposedEnergy.ts";
+import type { SettledRuns } from "./unsettledGaps.ts";
 import {
+  advanceOf,
+  type Counter,
   countersOf,
   type Gap,
-  isPaidToOwnSupplier,
-  type SettledRuns,
+  runsAtSameHours,
   usualAdvance,
-} from "./unsettledGaps.ts";
+} from "./usualEnergy.ts";
 
 /** A late reading. `since` is the interval from which a generator was unread, which can lie before the gap. */
 export type CatchUp = Gap & { readonly since?: number | undefined };
 
-/** Returns an owner's meters and settled runs in an earlier time. */
-export type SettledIn = (time: Span) => Promise<Pick<SettledRuns, "roles" | "runs">>;
+/** Returns the roles of the meters that an owner had before an interval. */
+type RolesBefore = (interval: number) => Promise<readonly MeterRole[]>;
 
-const CAUSE = "missing-counter";
-
-/** For less than a day, it is usual that a counter stands still, as a solar meter does at night. */
-export function lastsForADay({ from, since = from, to }: CatchUp, intervalMs: number): boolean {
-  return (to - since) * intervalMs >= DAY_MS;
-}
+/** What a late reading states for a counter that the owner had before it. */
+type Advance = { readonly wh: bigint; readonly continues: boolean };
 
 export async function findMissingCounters(
   search: LedgerSearch,
   settled: SettledRuns,
-  late: CatchUp,
-  settledIn: SettledIn,
+  lates: readonly CatchUp[],
+  rolesBefore: RolesBefore,
 ): Promise<void> {
-  const { intervalMs } = search.source.genesis;
-  const advances = brokenAdvances(settled, late);
-  if (advances.every((one) => one === null) || isPaidToOwnSupplier(search, late)) return;
+  const ends = new Map<number, Gap["end"]>();
+  const starts = new Map<number, Gap["start"]>();
+  for (const { from, to, start, end } of settled.runs) {
+    if (end.length > 0) ends.set(to, end);
+    if (start.length > 0) starts.set(from, start);
+  }
 
-  // The week before has the meters and the season of that time. Without its readings, the other times have to serve.
-  const { since = late.from } = late;
-  const week = await settledIn({ from: since - Math.ceil((7 * DAY_MS) / intervalMs), to: since });
-  const others = settled.runs.filter((run) => overlapsOf([run], [{ from: since, to: late.to }]).length === 0);
-  const roles = [week, settled].find((one) => countersOf(one.roles).length === advances.length)?.roles ?? [];
+  // A generator can stay unread through several gaps, and each of its times must be proposed once.
+  const judgedUntil = new Map<number, number>();
+  for (const late of lates.toSorted((one, other) => one.to - other.to)) {
+    const advances = advancesOf(late, ends.get(late.from), starts.get(late.to));
+    const standstills = standstillsOf(search, settled, late);
+    if (standstills.length === 0 && advances.every(({ continues }) => continues)) continue;
 
-  for (const [at, { role, sign }] of countersOf(roles).entries()) {
-    const gap = { from: role === "generation" ? since : late.from, to: late.to };
-    const usual =
-      usualAdvance({ roles, runs: week.runs }, at, gap) ?? usualAdvance({ roles, runs: others }, at, gap);
-    const counted = advances[at] ?? null;
+    const { since = late.from } = late;
+    const known = [await rolesBefore(since), settled.roles];
+    const roles = known.find((one) => countersOf(one).length === advances.length) ?? [];
+    for (const [at, counter] of countersOf(roles).entries()) {
+      const { wh = 0n, continues } = advances[at] ?? {};
+      if (counter.sign === 0n || (continues && !standstills.some((one) => concerns(one, counter)))) continue;
 
-    // A replaced meter adds what its successor has counted before the report, so the advance is rarely 0.
-    if (counted === null || usual === null || 2n * counted >= usual) continue;
-    if (sign !== 0n && lastsForADay({ ...late, since: gap.from }, intervalMs))
-      await addMissing(search, settled, gap, usual - counted, sign < 0n);
+      const from = Math.max(counter.role === "generation" ? since : late.from, judgedUntil.get(at) ?? 0);
+      judgedUntil.set(at, late.to);
+      await proposeRest(search, { ...settled, roles }, at, { from, to: late.to }, wh);
+    }
   }
 }
 
-/** Returns what a late reading states for each counter that the owner had before it, or null if the counter continues. */
-function brokenAdvances(
-  { runs }: SettledRuns,
-  { from, to, start, end }: CatchUp,
-): readonly (bigint | null)[] {
-  const before = runs.find((run) => run.to === from && run.end.length > 0)?.end ?? start;
-  const after = runs.find((run) => run.from === to && run.start.length > 0)?.start ?? end;
+function advancesOf(late: CatchUp, before = late.start, after = late.end): readonly Advance[] {
+  const { start, end } = late;
 
   // The meters can have another order, so a counter is recognised by its value. A new one takes a lost one's place.
-  const advanceAt = (at: number) => (end[at] ?? 0n) - (start[at] ?? 0n);
   return before.map((register, at) => {
     const place = start.indexOf(register);
-    if (place === -1) return before.includes(start[at] ?? register) ? 0n : advanceAt(at);
-    return after.includes(end[place] ?? register) ? null : advanceAt(place);
+    if (place !== -1)
+      return { wh: advanceOf(late, place), continues: after.includes(end[place] ?? register) };
+    return { wh: before.includes(start[at] ?? register) ? 0n : advanceOf(late, at), continues: false };
   });
 }
 
-async function addMissing(
+/** The report of a standstill ends with its gap. Other reports, as of a dead phase, say nothing about a gap. */
+function standstillsOf(search: LedgerSearch, { owner }: SettledRuns, late: Span): readonly MismatchPeriod[] {
+  const slack = HOUR_MS / search.source.genesis.intervalMs;
+  return (search.reported.get(owner.keys) ?? []).filter(
+    (one) => causeOf(one) === "uncounted" && Math.abs((one.to ?? Infinity) - late.to) <= slack,
+  );
+}
+
+function concerns(period: MismatchPeriod, { meter, sign }: Counter): boolean {
+  return period.meter === meter && directionOf(period) !== sign > 0n;
+}
+
+/** Proposes what a counter usually counts in a gap, less what it has counted. */
+async function proposeRest(
   search: LedgerSearch,
-  { owner }: SettledRuns,
+  { owner, roles, runs }: SettledRuns,
+  at: number,
   gap: Span,
-  totalWh: bigint,
-  isSale: boolean,
+  countedWh: bigint,
 ): Promise<void> {
-  for (const { part, ...time } of await unstatedTimes(search, owner, CAUSE, gap, meterNames(owner), isSale)) {
-    const wh = (totalWh * BigInt(time.to - time.from)) / BigInt(gap.to - gap.from);
-    const stake = supplierCharge(search, time, wh, isSale, part);
-    addFinding(search.findings, part, {
-      ...time,
-      cause: CAUSE,
-      isSale,
-      wh,
-      stake,
-      proposed: stake,
-      times: [time],
-    });
-  }
+  // Without the readings of the week before, the other times have to serve.
+  const week = await runsAtSameHours(search, owner, gap);
+  const others = runs.filter((run) => overlapsOf([run], [gap]).length === 0);
+  const usual =
+    usualAdvance({ roles, runs: week }, at, gap) ?? usualAdvance({ roles, runs: others }, at, gap);
+
+  // A replaced meter adds what its successor has counted before the report, so the advance is rarely 0.
+  if (usual === null || 2n * countedWh >= usual) return;
+  const isSale = countersOf(roles)[at]?.sign === -1n;
+  const wh = isSale ? countedWh - usual : usual - countedWh;
+  await proposeEnergy(search, owner, "missing-counter", { ...gap, wh }, isSale);
 }

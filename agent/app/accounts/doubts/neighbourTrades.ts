@@ -7,13 +7,15 @@
 import { totalOf } from "../../../base/totalOf.ts";
 import { greatest, least } from "../../../core/integers.ts";
 import { finalLines } from "../../../core/ledger/reports/difference.ts";
-import { changeOf, type StatementLine } from "../../../core/ledger/reports/statementLine.ts";
+import type { StatementLine } from "../../../core/ledger/reports/statementLine.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import type { Part } from "../bills/runParts.ts";
+import { chargedFor } from "./doubtfulPrices.ts";
 import { addFinding, isWithin, merged, type Span } from "./findings.ts";
 import {
   blocksIn,
   inCurrencyOf,
+  isPaidToOwnSupplier,
   type LedgerSearch,
   type Owner,
   supplierCharge,
@@ -65,19 +67,24 @@ export async function findNeighbourTrades(
     for await (const block of blocksIn(search, { from: whole.from, to: until }))
       for (const one of neighbours)
         for (const line of finalLines(block, one.keys).filter(({ interval }) => isWithin(one, interval)))
-          addLine(line.given === 0n ? one.purchases : one.sales, line, home);
+          addLine(search, line.given === 0n ? one.purchases : one.sales, line, home);
 
     for (const { part, from, to, meter, purchases, sales } of neighbours)
       for (const counter of counters) {
         const { wh, stake } = changeOfTrades(search, part, counter, counter.isExport ? purchases : sales);
         const known = { from, to, times: [{ from, to, meter }], isSale: !counter.isExport, wh, stake };
-        const proposed = isCertain ? stake : 0n;
+        const proposed = isCertain && !isPaidToOwnSupplier(search, from) ? stake : 0n;
         if (wh !== 0n) addFinding(search.findings, part, { ...known, cause: "neighbour-meter", proposed });
       }
   }
 }
 
-function addLine(byInterval: Map<number, Traded>, line: StatementLine, home: Owner): void {
+function addLine(
+  search: LedgerSearch,
+  byInterval: Map<number, Traded>,
+  line: StatementLine,
+  home: Owner,
+): void {
   const { interval, kind, counterparty, received, given } = line;
   const sum = byInterval.get(interval) ?? { withHomeWh: 0n, charged: 0n, withSupplierWh: 0n };
   byInterval.set(interval, sum);
@@ -85,7 +92,7 @@ function addLine(byInterval: Map<number, Traded>, line: StatementLine, home: Own
   if (kind === "supplier-bought" || kind === "supplier-fed-in") sum.withSupplierWh += received + given;
   if (!home.keys.has(counterparty as MemberId)) return;
   sum.withHomeWh += received + given;
-  sum.charged -= changeOf(line);
+  sum.charged += chargedFor(search, line);
 }
 
 /**

@@ -11,6 +11,7 @@ import { microCoinsOf } from "../../../core/market/coins.ts";
 import { HOUSE } from "../../../core/market/siteAccount.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import { MAIN_METERING_POINT, meteringPointIdOf } from "../../../core/membership/meteringPoints.ts";
+import type { MeterRole } from "../../../core/membership/meterRoles.ts";
 import { oldestOpen } from "../../../core/metering/coverage.ts";
 import { isLargeDifference } from "../../../core/site/largeDifference.ts";
 import { holderAt } from "../../../core/site/tenancy.ts";
@@ -45,8 +46,8 @@ import {
   supplierCharge,
 } from "./ledgerSearch.ts";
 import { findLimitedEnergy } from "./limitedEnergy.ts";
-import { findMiscountedEnergy } from "./miscountedEnergy.ts";
-import { findMissingCounters, lastsForADay, type SettledIn } from "./missingCounters.ts";
+import { findMiscountedEnergy, readReports } from "./miscountedEnergy.ts";
+import { findMissingCounters } from "./missingCounters.ts";
 import { firstMovedOnSite, withMovedTimes } from "./movedTimes.ts";
 import { findUnsettledGaps } from "./unsettledGaps.ts";
 
@@ -96,6 +97,9 @@ async function searchSite(site: Site, source: SearchedSource, run: SearchedRun):
   const search = await ledgerSearch({ ledger: await keeper.states(), owners }, source, run);
   if (search === null) return new Map();
 
+  const named = new Map([...siteAccounts.points].map(([id, { name }]) => [name, ownerOf(search, id)]));
+  readReports(search, keeper.place.dataDirectory, (name) => named.get(name));
+
   for (const limited of eventsOf(siteAccounts, "limited")) findLimitedEnergy(search, limited);
   for (const day of merged(search.scopes).flatMap((span) => daysIn(siteAccounts, asPeriod(span)))) {
     findMeteringDifference(search, siteAccounts, day);
@@ -103,9 +107,7 @@ async function searchSite(site: Site, source: SearchedSource, run: SearchedRun):
   }
   await findGaps(search, siteAccounts);
   await findLatePrices(search, site);
-
-  const named = new Map([...siteAccounts.points].map(([id, { name }]) => [name, ownerOf(search, id)]));
-  await findMiscountedEnergy(search, keeper.place.dataDirectory, (name) => named.get(name));
+  await findMiscountedEnergy(search);
   await findMissingPrices(search);
   await findMissingMarketPrices(search);
   return search.findings;
@@ -180,7 +182,6 @@ async function findGaps(search: LedgerSearch, siteAccounts: SiteAccounts): Promi
 
   // The ledger gives up a gap within 35 days of its end, so the run for an earlier period has found the older ones.
   const since = oldestOpen(asPeriod(merged(search.scopes)[0] ?? ALL_TIME).from, genesis.intervalMs) - 1;
-  const catchUps = lates.filter((late) => late.to > since && lastsForADay(late, genesis.intervalMs));
   for (const [point, own] of runs) {
     const owner = ownerOf(search, point);
     const roles = points.get(point)?.meters.map(({ role }) => role) ?? [];
@@ -189,19 +190,17 @@ async function findGaps(search: LedgerSearch, siteAccounts: SiteAccounts): Promi
 
     const settled = { owner, roles, runs: own, expectedTo };
     await findUnsettledGaps(search, settled, since);
-    for (const late of catchUps)
-      if (late.point === point && !hasOwnSupplier(siteAccounts, point, late.from))
-        await findMissingCounters(search, settled, late, settledInSummaries(siteAccounts, point));
+    const catchUps = lates.filter(
+      (late) => late.point === point && late.to > since && !hasOwnSupplier(siteAccounts, point, late.from),
+    );
+    await findMissingCounters(search, settled, catchUps, async (at) => rolesBefore(siteAccounts, point, at));
   }
 }
 
-function settledInSummaries(siteAccounts: SiteAccounts, point: MemberId): SettledIn {
-  return async (time) => {
-    const listing = eventsOf(siteAccounts, "listing").findLast(({ at }) => at < time.to);
-    const meters = listing?.points.find(({ name }) => meteringPointIdOf(name) === point)?.meters ?? [];
-    const runs = daysIn(siteAccounts, asPeriod(time)).flatMap((day) => day.tallies()[point]?.runs ?? []);
-    return { roles: meters.map(({ role }) => role), runs };
-  };
+function rolesBefore(siteAccounts: SiteAccounts, point: MemberId, interval: number): readonly MeterRole[] {
+  const listing = eventsOf(siteAccounts, "listing").findLast(({ at }) => at < interval);
+  const meters = listing?.points.find(({ name }) => meteringPointIdOf(name) === point)?.meters ?? [];
+  return meters.map(({ role }) => role);
 }
 
 /** Returns the interval from which a point was no longer listed. */

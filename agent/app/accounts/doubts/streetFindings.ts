@@ -8,10 +8,10 @@ import type { MemberId } from "../../../core/membership/address.ts";
 import type { SharingPeriod } from "../../prices/sharingPeriods.ts";
 import { excessesFrom } from "../lateExcess.ts";
 import { billedBlocks } from "../street/billedBlocks.ts";
-import type { StreetAccounts } from "../street/streetAccounts.ts";
+import { openingState, type StreetAccounts } from "../street/streetAccounts.ts";
 import { findBeforeCommunity } from "./beforeCommunity.ts";
 import { findEnergyBetweenHouseholds } from "./betweenHouseholds.ts";
-import { addToScan, type BlockScan, openScan, ownersOf, settledInBlocks } from "./blockScan.ts";
+import { addToScan, type BlockScan, openScan, ownersOf, rolesIn } from "./blockScan.ts";
 import { findMissingAnswers, findMissingMarketPrices, findMissingPrices } from "./doubtfulPrices.ts";
 import { addFinding, type Finding, type Findings, isWithin, overlapsOf, UNKNOWN_SIZE } from "./findings.ts";
 import {
@@ -24,7 +24,7 @@ import {
   type SearchedSource,
 } from "./ledgerSearch.ts";
 import { findLimitedEnergy } from "./limitedEnergy.ts";
-import { findMiscountedEnergy } from "./miscountedEnergy.ts";
+import { findMiscountedEnergy, readReports } from "./miscountedEnergy.ts";
 import { findMissingCounters } from "./missingCounters.ts";
 import { findUnsettledGaps, unsettledGaps } from "./unsettledGaps.ts";
 
@@ -38,8 +38,9 @@ export async function streetFindings(
   const search = await ledgerSearch({ ledger: street.ledger, owners }, source, run);
   if (search === null) return new Map();
 
+  readReports(search, street.modules.dataDirectory, () => undefined);
   await findInBlocks(street, search, run.drafted.scan);
-  await findMiscountedEnergy(search, street.modules.dataDirectory, () => undefined);
+  await findMiscountedEnergy(search);
   await findMissingPrices(search);
   await findMissingMarketPrices(search);
   await findMissingAnswers(search, answers);
@@ -53,6 +54,7 @@ async function findInBlocks(
   search: LedgerSearch,
   read: BlockScan | null,
 ): Promise<void> {
+  const { ledger } = street;
   const from = search.held[0]?.from;
   const to = search.held.at(-1)?.to;
   if (from === undefined || to === undefined) return;
@@ -70,10 +72,12 @@ async function findInBlocks(
 
   for (const limited of scan.limited) findLimitedEnergy(search, limited);
   await findLateEnergy(search, scan, blocks.since);
-  for (const one of settled) await findUnsettledGaps(search, one, 0);
-  for (const late of scan.catchUps) {
-    const own = scan.byKey.get(late.member);
-    if (own) await findMissingCounters(search, own, late, settledInBlocks(street, own.owner));
+  for (const one of settled) {
+    await findUnsettledGaps(search, one, 0);
+
+    const lates = scan.catchUps.filter(({ member }) => one.owner.keys.has(member));
+    const rolesBefore = async (at: number) => rolesIn(ledger, one.owner, [await openingState(ledger, at)]);
+    await findMissingCounters(search, one, lates, rolesBefore);
   }
   await findEnergyBetweenHouseholds(street, search, scan);
 }

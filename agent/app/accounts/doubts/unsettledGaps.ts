@@ -6,25 +6,25 @@
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";
+import type { DecidedDoubt } from "../../../api/printed/doubts.ts";
 import { totalOf } from "../../../base/totalOf.ts";
 import type { MeterRole } from "../../../core/membership/meterRoles.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
-import { type Part, without } from "../bills/runParts.ts";
+import { without } from "../bills/runParts.ts";
 import { ALL_TIME } from "../site/siteAccounts.ts";
 import type { Run } from "../site/tally.ts";
-import { addFinding, type Finding, merged, overlapsOf, type Span } from "./findings.ts";
+import { addFinding, merged, overlapsOf, type Span } from "./findings.ts";
 import {
   asPeriod,
-  homesPaySupplier,
   inCurrencyOf,
   type LedgerSearch,
   meterNames,
   type Owner,
-  policyIn,
   statedIn,
-  supplierCharge,
   unstatedTimes,
 } from "./ledgerSearch.ts";
+import { proposeEnergy } from "./proposedEnergy.ts";
+import { countedImport, type Gap, importOf, usualImport } from "./usualEnergy.ts";
 
 /** The times for which an owner's energy is settled, with the registers of its meters at their ends. */
 export type SettledRuns = {
@@ -34,12 +34,6 @@ export type SettledRuns = {
   /** The end of the last interval in which the ledger expected a reading and had none. */
   expectedTo: number;
 };
-
-/** `start` and `end` are empty if the registers are not known. */
-export type Gap = Span & Pick<Run, "start" | "end">;
-
-/** A counter that has advanced by more than this multiple of its mean is taken to have jumped. */
-const JUMP_FACTOR = 10n;
 
 /** Returns the times after an owner's first reading that are neither settled nor open. */
 export function unsettledGaps(
@@ -79,116 +73,57 @@ export async function findUnsettledGaps(
   settled: SettledRuns,
   since: number,
 ): Promise<void> {
-  const names = meterNames(settled.owner);
   for (const gap of unsettledGaps(search, settled).filter(({ to }) => to > since)) {
-    if (isPaidToOwnSupplier(search, gap)) continue;
-
-    for (const { part, ...time } of await unstatedTimes(search, settled.owner, "unsettled-gap", gap, names)) {
-      const figures = gapFigures(search, settled, gap, time, part);
-      addFinding(search.findings, part, { ...time, ...figures, cause: "unsettled-gap", times: [time] });
-    }
+    const wh = countedImport(settled, gap) ?? usualImport(settled, gap);
+    await proposeEnergy(search, settled.owner, "unsettled-gap", { ...gap, wh });
   }
 
   await findSettledSince(search, settled, since);
 }
 
-/** Returns the share of a gap's energy that belongs to a time within it, and its value at the supplier's prices. */
-export function gapFigures(
-  search: LedgerSearch,
-  settled: SettledRuns,
-  gap: Gap,
-  time: Span,
-  part: Part,
-): Pick<Finding, "isSale" | "wh" | "stake" | "proposed"> {
-  const total = netImportIn(settled, gap);
-  if (total === null) return { isSale: false, wh: null, stake: null, proposed: null };
-
-  const wh = (total * BigInt(time.to - time.from)) / BigInt(gap.to - gap.from);
-  const isSale = wh < 0n;
-  const stake = supplierCharge(search, time, isSale ? -wh : wh, isSale, part);
-  return { isSale, wh, stake, proposed: stake };
-}
-
-/** A meter swap that is reported late can settle a gap after a bill has stated a decision about it. */
-async function findSettledSince(
-  search: LedgerSearch,
-  { owner, runs }: SettledRuns,
-  oldest: number,
-): Promise<void> {
-  const lengthOf = (spans: readonly Span[]) => totalOf(spans, ({ from, to }) => BigInt(to - from));
+/**
+ * Takes back the decisions about times that the ledger has settled since, after a meter swap that was reported late or
+ * with the late readings of a household's first hours.
+ */
+async function findSettledSince(search: LedgerSearch, settled: SettledRuns, oldest: number): Promise<void> {
+  const { owner, runs } = settled;
   const accounts = new Set(owner.staysIn(ALL_TIME).map(({ account }) => account));
   const names = meterNames(owner);
   const since = Math.max(oldest, merged(runs)[0]?.from ?? Infinity);
   const lastOf = ({ figures }: Bill) => figures.toMs / search.source.genesis.intervalMs - 1;
 
-  for (const account of accounts) {
-    for (const { bill, doubt, times } of await statedIn(search, account, "unsettled-gap", since)) {
-      const decided = BigInt(doubt.cents) * microCoinsPerCent(bill.style);
-      const own = times.filter(({ meter }) => names.includes(meter));
-      for (const span of overlapsOf(own, runs))
-        for (const { part, ...time } of await unstatedTimes(search, owner, "settled-gap", span, names)) {
-          const stake = inCurrencyOf(
-            search,
-            part,
-            (-decided * lengthOf([time])) / lengthOf(times),
-            lastOf(bill),
-          );
-          const figures = { isSale: doubt.isSale ?? false, wh: null, stake, proposed: stake };
-          addFinding(search.findings, part, { ...time, ...figures, cause: "settled-gap", times: [time] });
-        }
-    }
+  const stated = [];
+  for (const account of accounts)
+    for (const cause of ["unsettled-gap", "between-households"] as const)
+      stated.push(...(await statedIn(search, account, cause, since)));
+
+  for (const { bill, doubt, times } of stated) {
+    // The time between two households names the former one's meter.
+    const own = times.filter(({ meter }) => doubt.cause === "between-households" || names.includes(meter));
+    for (const span of overlapsOf(own, runs))
+      for (const { part, ...time } of await unstatedTimes(search, owner, "settled-gap", span, names)) {
+        const [share, whole] = settledShare(settled, doubt, times, time);
+        const decided = BigInt(doubt.cents) * microCoinsPerCent(bill.style);
+        const stake = inCurrencyOf(search, part, (-decided * share) / whole, lastOf(bill));
+        const figures = { isSale: doubt.isSale ?? false, wh: null, stake, proposed: stake };
+        addFinding(search.findings, part, { ...time, ...figures, cause: "settled-gap", times: [time] });
+      }
   }
 }
 
-export function isPaidToOwnSupplier(search: LedgerSearch, { from }: Span): boolean {
-  return homesPaySupplier(search, policyIn(search, from));
-}
-
-/** Lists the counters of some meters in the order of a run. The sign is 1 for import, -1 for export, and 0 if it is not billed. */
-export function countersOf(roles: readonly MeterRole[]): readonly { role: MeterRole; sign: bigint }[] {
-  // A grid meter already shows the effect of the home's other meters.
-  const other = roles.includes("grid") ? 0n : 1n;
-  return roles.flatMap((role) =>
-    (role === "grid" ? [1n, -1n] : [role === "consumption" ? other : -other]).map((sign) => ({ role, sign })),
-  );
-}
-
-/** Returns a counter's mean advance in a time of this length, or null if no run shows it. */
-export function usualAdvance(
-  { roles, runs }: Pick<SettledRuns, "roles" | "runs">,
-  at: number,
+/** A vacant home uses less than its next household, so that doubt is divided by the energy, and a gap by the time. */
+function settledShare(
+  { roles, runs }: SettledRuns,
+  { cause, wh, isSale }: DecidedDoubt,
+  times: readonly Span[],
   time: Span,
-): bigint | null {
-  const known = runs.filter((run) => hasRisen(roles, run));
-  const length = totalOf(known, ({ from, to }) => BigInt(to - from));
-  if (length === 0n) return null;
-  return (totalOf(known, (run) => advanceOf(run, at)) * BigInt(time.to - time.from)) / length;
-}
+): readonly [share: bigint, whole: bigint] {
+  const lengthOf = (spans: readonly Span[]) => totalOf(spans, ({ from, to }) => BigInt(to - from));
+  if (cause !== "between-households" || !wh) return [lengthOf([time]), lengthOf(times)];
 
-/**
- * Returns a gap's import less its export. The counters give it unless one has fallen or jumped, as at a reset. Otherwise
- * it is estimated from the mean of the settled time.
- */
-function netImportIn(settled: SettledRuns, gap: Gap): bigint | null {
-  const counters = countersOf(settled.roles).flatMap(({ sign }, at) =>
-    sign === 0n ? [] : { sign, counted: advanceOf(gap, at), usual: usualAdvance(settled, at, gap) },
+  const settledWh = totalOf(
+    runs.filter((run) => run.from < run.to),
+    (run) => (importOf(roles, run) * lengthOf(overlapsOf([run], [time]))) / lengthOf([run]),
   );
-
-  const hasJumped = counters.some(({ counted, usual }) => usual !== null && counted > JUMP_FACTOR * usual);
-  if (hasRisen(settled.roles, gap) && !hasJumped)
-    return totalOf(counters, ({ sign, counted }) => sign * counted);
-  if (counters.every(({ usual }) => usual === null)) return null;
-  return totalOf(counters, ({ sign, usual }) => sign * (usual ?? 0n));
-}
-
-function hasRisen(roles: readonly MeterRole[], run: Gap): boolean {
-  const counters = countersOf(roles);
-  return (
-    [run.start, run.end].every(({ length }) => length > 0 && length === counters.length) &&
-    counters.every(({ sign }, at) => sign === 0n || advanceOf(run, at) >= 0n)
-  );
-}
-
-function advanceOf({ start, end }: Gap, at: number): bigint {
-  return (end[at] ?? 0n) - (start[at] ?? 0n);
+  return [settledWh, BigInt(isSale ? -wh : wh)];
 }

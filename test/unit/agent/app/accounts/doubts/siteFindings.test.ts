@@ -90,7 +90,7 @@ test("excluded energy and a gap that was given up hold the bill of the flat's te
   ]);
 });
 
-test("a flat's dead meter is estimated, but not a meter that is replaced within a day or that stands still", async () => {
+test("a flat's dead meter is estimated, unless it is replaced before a euro is at stake, but not one that stands still", async () => {
   const doubts = (from, nextWh, more) => {
     const before = [{ from: at(1), to: from, start: [0n], end: [BigInt(from - at(1)) * 500n] }];
     const after = [{ ...days(4), start: [nextWh], end: [nextWh + 12_000n] }];
@@ -103,7 +103,8 @@ test("a flat's dead meter is estimated, but not a meter that is replaced within 
   // The flat uses 500 Wh in each hour.
   assert.equal(await doubts(at(2), 0n, fixed), ["0001 missing-counter 24000 1080"]);
   assert.equal(await doubts(at(2), 12_000n), []);
-  assert.equal(await doubts(at(3, 1), 0n), []);
+  assert.equal(await doubts(at(3, 19), 0n, fixed), ["0001 missing-counter 2500 113"]);
+  assert.equal(await doubts(at(3, 20), 0n, fixed), []);
 });
 
 test("a fixed price leaves no metering difference to credit, and prices energy above the rating", async () => {

@@ -9,6 +9,7 @@ import { planUndo } from "../../../../../../agent/app/accounts/history/planUndo.
 import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
 import { withMoves } from "../../../../../../agent/app/accounts/street/tenancies.ts";
 import { DAY_MS } from "../../../../../../agent/core/units.ts";
+import { adjustmentOf } from "../../../../../support/accounts/inventedAccounting.ts";
 import {
   ASH,
   CONTEXT,
@@ -21,6 +22,7 @@ import {
   lateReading,
   OAK,
   supplied,
+  writeFiles,
 } from "../../../../../support/accounts/inventedStreet.ts";
 import { failsWith } from "../../../../../support/base/failure.ts";
 import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
@@ -201,6 +203,36 @@ withStreet(
 );
 
 withStreet(
+  "a gap that an adjustment of release 0.5.0 has charged waits, and is not charged twice",
+  { blocks: AROUND_GAP },
+  async ({ directory, run }) => {
+    const corrected = { date: "2027-01-04", days: { from: "2027-01-02", to: "2027-01-03" } };
+    await writeFiles(directory, {
+      "accounts/adjustments.json": { adjustments: [adjustmentOf(1, 320, corrected)] },
+    });
+    assert.equal((await run(1, 5)).doubts, ["0001 unsettled-gap null 0"]);
+  },
+);
+
+for (const [amount, proposed] of [
+  ["accept", "10000 320"],
+  [3_200_000n, "null 0"],
+])
+  withStreet(
+    `a gap is ${amount === "accept" ? "proposed if no" : "not charged again if an"} amount was entered for its reported meter`,
+    { blocks: AROUND_GAP },
+    async ({ directory, run, decide, change }) => {
+      await keepMismatches(directory, [[OAK, { role: "consumption", factorPpm: 0, ...days(2, 3) }]]);
+      change({ head: { members: new Map([[OAK, OPEN_GAP]]) } });
+      await decide(1, 5, amount);
+      await (await run(1, 5)).commit();
+
+      change({ head: { policies: [{ policy: policyFrom(1) }] } });
+      assert.equal((await run(5, 6)).doubts, [`0001 unsettled-gap ${proposed}`]);
+    },
+  );
+
+withStreet(
   "a decided gap that the ledger settles afterwards is taken back, once",
   { blocks: AROUND_GAP.slice(0, 4) },
   async ({ run, decide, change }) => {
@@ -269,6 +301,19 @@ withStreet(
 const REGISTERED = euroPolicy(
   { sharing: "registered", timeZone: "UTC" },
   { intervalMs: DAY_MS, earliest: day(3) },
+);
+
+withStreet(
+  "a gap that has begun in a community is doubted from the day of the joint contract",
+  { blocks: [{}, counted(1, 2, 0n, 5_000n), {}, {}, counted(4, 5, 25_000n, 30_000n)] },
+  async ({ run, change }) => {
+    const policies = [
+      { policy: { ...REGISTERED, from: day(1) } },
+      { policy: { ...policyFrom(3), version: 2 } },
+    ];
+    change({ head: { policies } });
+    assert.equal((await run(3, 6)).doubts, ["0001 unsettled-gap 10000 320"]);
+  },
 );
 
 withStreet(
@@ -355,6 +400,7 @@ for (const [what, doubts, roles, ...late] of [
   ["an added meter", [], HOME, read(1, 4, [100, 130]), read(8, 9, [170, 180], [0, 25]), read(4, 8, [130, 170], [0, 0])],
   ["a forgotten generator", ["0001 missing-counter 100000 -800"], SOLAR, read(1, 4, [100, 130], [500, 575]), read(8, 9, [170, 180], [NEVER_READ_KWH, NEVER_READ_KWH]), read(4, 8, [130, 170], [NEVER_READ_KWH, NEVER_READ_KWH])],
   ["a dead generation meter", ["0001 missing-counter 100000 -800"], SOLAR, read(1, 4, [100, 130], [500, 575]), read(8, 9, [170, 180], [0, 25]), read(4, 7, [130, 160], [575, 575]), sinceDay4(read(7, 8, [160, 170], [575, 575]))],
+  ["a generator that is forgotten in one gap and found in the next", ["0001 missing-counter 100000 -800"], SOLAR, read(1, 4, [100, 130], [500, 575]), read(6, 7, [150, 160], [NEVER_READ_KWH, NEVER_READ_KWH]), read(8, 9, [170, 180], [675, 700]), read(4, 6, [130, 150], [NEVER_READ_KWH, NEVER_READ_KWH]), sinceDay4(read(7, 8, [160, 170], [675, 675]))],
 ])
   withStreet(`a catch-up reading ${doubts.length > 0 ? "lacks the" : "has all"} energy of ${what}`, withMeters(roles, ...late), async ({ run, decide }) => {
     // The first bill is issued while the gap is open, so the next one answers for all of it.
@@ -367,6 +413,23 @@ for (const [what, doubts, roles, ...late] of [
     await (await run(6, 10)).commit();
     assert.equal((await run(10, 11)).doubts, []);
   });
+
+for (const [what, endKwh, report, proposed] of [
+  ["has lost the energy of its standstill", 131, {}, ["0001 missing-counter 39000 1248"]],
+  ["has caught up", 165, {}, []],
+  ["has a finding that outlasts the gap", 131, { to: null }, []],
+  ["belongs to another meter", 131, { meter: 1 }, []],
+])
+  withStreet(
+    `a reported counter that ${what} gets ${proposed.length > 0 ? "an" : "no"} estimate`,
+    withMeters(HOME, read(1, 4, [100, 130]), read(8, 9, [endKwh, endKwh + 10]), read(4, 8, [130, endKwh])),
+    async ({ directory, run }) => {
+      await keepMismatches(directory, [
+        [OAK, { role: "consumption", factorPpm: 0, ...days(4, 8), ...report }],
+      ]);
+      assert.equal((await run(1, 10)).doubts, [...proposed, "0001 uncounted null 0"]);
+    },
+  );
 
 withStreet(
   "a gap that is settled after the period is not doubted",
@@ -445,7 +508,12 @@ for (const [what, plan, doubts] of [
   [
     "a gap before the removal is left out",
     withNextHousehold(70_000n, missing(2)),
-    ["0001 unsettled-gap 10000 320", "0003 between-households 15000 480"],
+    ["0001 unsettled-gap 10000 320", "0003 between-households 10000 320"],
+  ],
+  [
+    "nothing is left if that gap's estimate exceeds the counter",
+    withNextHousehold(55_000n, missing(2)),
+    ["0001 unsettled-gap 10000 320"],
   ],
   [
     "a membership that ended a block later is followed to its end",
@@ -472,6 +540,25 @@ withStreet(
 
     change({ blocks: [...blocks.with(6, {}), blocks[6]] });
     assert.equal((await run(8, 10)).doubts, ["0003 between-households 20000 640"]);
+  },
+);
+
+withStreet(
+  "the next household's first day is charged once if its reading arrives after the bill",
+  { ...withNextHousehold(70_000n), households: [FORMER, HOUSEHOLDS[1], { ...NEXT, from: day(5) }] },
+  async ({ run, decide, change }) => {
+    const firstDay = counted(5, 6, 58_000n, 70_000n);
+    firstDay.late[0].signed.reading.member = ASH;
+    firstDay.late[0].correction.member = ASH;
+    change({ blocks: [...withNextHousehold(70_000n).blocks.with(7, firstDay), {}] });
+    await decide(1, 8, "accept");
+    await (await run(1, 8)).commit();
+
+    // The first bill had all 20 kWh, and the ledger now charges 12 of them.
+    assert.equal((await run(8, 9)).doubts, ["0003 settled-gap null -384"]);
+    await decide(8, 9, "accept");
+    await (await run(8, 9)).commit();
+    assert.equal((await run(9, 10)).doubts, []);
   },
 );
 
@@ -673,6 +760,45 @@ withStreet(
     assert.equal((await answered({ ...REGISTERED, from: day(5) })).doubts, []);
   },
 );
+
+const ANSWERED_LATER = { policies: [{ policy: UNANSWERED }, { policy: { ...policyFrom(3), version: 2 } }] };
+const [ABOVE_RATING] = limited({ overRating: 5_000n }).adjustments;
+
+withStreet(
+  "energy above the rating before a street's answer is credited if a joint contract bills it",
+  {
+    blocks: [{ ...unanswered(50_000n), adjustments: [{ ...ABOVE_RATING, isDirect: true }] }],
+    policy: UNANSWERED,
+  },
+  async ({ run }) => {
+    const named = { named: ["1"] };
+    assert.equal((await run(1, 2, named)).doubts, ["0001 no-answer 50000 0"]);
+    assert.equal((await run(1, 2, named, { head: ANSWERED_LATER })).doubts, [
+      "0001 above-rating 5000 -160",
+      "0001 no-answer 50000 1600",
+    ]);
+  },
+);
+
+// Oak's meter counts 40 kWh for 10. A quarter of 16 kWh from elm and of 24 kWh from the supplier costs 2.72, and elm
+// feeds in the other 12 kWh.
+const TOO_MUCH = {
+  trades: [{ ...TRADE, wh: 16_000n, paid: 3_200_000n, received: 3_200_000n }],
+  residuals: [supplied(OAK, 24_000n, { amount: 0n })],
+};
+const ONLY_COUNTED = { late: [read(1, 2, [0, 40])] };
+
+// biome-ignore format: a row a case
+for (const [when, firstDay, head, totals] of [
+  ["before a joint street's answer", { supplier: OWN_SUPPLIERS }, ANSWERED_LATER, ["1: 0001 272", "2: 0002 -176"]],
+  ["before the first prices", { settlement: null }, { policies: [{ policy: policyFrom(2) }] }, ["1: 0001 272", "2: 0002 -176"]],
+  ["in a street without an answer", { supplier: OWN_SUPPLIERS }, { policies: [{ policy: UNANSWERED }] }, ["1: 0001 0", "2: 0002 0"]],
+])
+  withStreet(`a wrong meter ${when} is corrected at the prices that the bills charge`, { blocks: [{ ...TOO_MUCH, ...firstDay }, ONLY_COUNTED], head }, async ({ directory, run, decide }) => {
+    await keepMismatches(directory, [[OAK, { role: "consumption", factorPpm: 4_000_000, ...days(1, 2) }]]);
+    await decide(1, 3, "accept");
+    assert.equal((await run(1, 3)).totals, totals);
+  });
 
 withStreet(
   "a small purchase from the supplier is not credited for lack of an answer",
