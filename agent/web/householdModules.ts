@@ -38,7 +38,7 @@ export type HouseholdDependencies = LiveStatusModules &
 export function householdModules(dependencies: HouseholdDependencies): HouseholdModules {
   const { files, isInStreet, serve } = dependencies;
   const liveStatus = new LiveStatus(dependencies);
-  const queries = new LedgerQueries({ ...dependencies, standing: () => liveStatus.standing() });
+  const queries = new LedgerQueries({ ...dependencies, standing: (isFresh) => liveStatus.standing(isFresh) });
   const now = () => liveStatus.now();
   const prices = () => liveStatus.prices();
   const forecast = async () => queries.forecast((await now()).nowMs);

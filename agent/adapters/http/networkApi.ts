@@ -10,6 +10,7 @@ import { HOUSEHOLD_ENDPOINTS, type HouseholdApi, OPEN_API_PATH } from "../../api
 import { isAgentError } from "../../core/errors.ts";
 import { ApiError } from "./apiError.ts";
 import { refuse, serveCall } from "./serveCall.ts";
+import { isAgentBusy, unreachable } from "./socketRequest.ts";
 
 /**
  * Maximum number of requests forwarded at the same time. It limits the agent's load and leaves connections
@@ -63,7 +64,7 @@ export function networkApi({
     if (!isAgentError(error)) throw error;
     const message =
       "the gateway cannot answer right now; try again, and run `edso doctor` on it if the problem persists";
-    return refuse(context, { status: 503, code: error.code, message });
+    return refuse(context, { status: 503, code: isAgentBusy(error) ? "API_BUSY" : error.code, message });
   });
   return async (asked) => api.fetch(asked);
 }
@@ -87,7 +88,7 @@ function forwarder(socketPath: () => string): (context: Context) => Promise<Resp
       underWay -= 1;
     });
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
-      outgoing.on("error", (cause) => reject(new ApiError("API_UNREACHABLE", {}, cause)));
+      outgoing.on("error", (cause) => reject(unreachable({ socketPath: socketPath() }, cause)));
       outgoing.once("response", resolve).end(body);
     });
     return new Response(Readable.toWeb(answer) as ReadableStream, {

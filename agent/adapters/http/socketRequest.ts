@@ -114,12 +114,17 @@ export function refusedBy(response: IncomingMessage, body: string): ApiError {
   return new ApiError("API_REFUSED", { status, apiCode: answer.code, reason: answer.message });
 }
 
-export function unreachable({ socketPath }: SocketTarget, cause: unknown): ApiError {
+export function unreachable({ socketPath }: Pick<SocketTarget, "socketPath">, cause: unknown): ApiError {
   // A stopped agent refuses the connection. A busy one leaves it waiting, or its queue is full.
   const { name, code } = cause as NodeJS.ErrnoException;
   const isBusy = name === "AbortError" || code === "EAGAIN";
   const fix = isBusy ? BUSY_ADVICE : CODES.API_UNREACHABLE.next;
   return new ApiError("API_UNREACHABLE", { socketPath, fix }, cause);
+}
+
+/** Returns true for the failure of a request to an agent that runs, but is too slow or has too many connections. */
+export function isAgentBusy({ detail }: Pick<ApiError, "detail">): boolean {
+  return detail.fix === BUSY_ADVICE || detail.apiCode === "API_BUSY";
 }
 
 /** Applies `reader` to a response, and throws `API_MALFORMED` if it returns undefined. */

@@ -18,6 +18,7 @@ import type { Bill } from "../../api/printed/bills.ts";
 import { LruCache } from "../../base/lruCache.ts";
 import { totalOf } from "../../base/totalOf.ts";
 import { Turns } from "../../base/turns.ts";
+import { AgentError, isAgentError } from "../../core/errors.ts";
 import type { LineRef } from "../../core/ledger/reports/lineRef.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { HouseholdSums } from "../../history/totals/householdTotals.ts";
@@ -44,6 +45,8 @@ import {
 const TURN_MS = 500;
 /** Allows two queued queries for each client that can hold an event stream. */
 const MAX_WAITING = 400;
+/** Only an agent that fetches missed blocks overtakes a query this often. */
+const MAX_TRIES = 3;
 /** Enough for the days of ten years and some hourly sums. This takes about 5 MB. */
 const MAX_SUMS = 5_000;
 /** Enough for today and the most recent intervals. */
@@ -55,11 +58,11 @@ export type LedgerQueriesModules = {
   /** Reads the bills that the gateway has received under one of its household's keys. */
   bills(keys: ReadonlySet<string>): Promise<readonly Bill[]>;
   /**
-   * Returns the ledger's context and head.
+   * Returns the ledger's context and head. The head may be a moment old unless `isFresh` is set.
    *
    * @throws AgentError if the agent or the genesis is unavailable
    */
-  standing(): Promise<{ readonly context: LedgerContext; readonly head: LedgerHead }>;
+  standing(isFresh: boolean): Promise<{ readonly context: LedgerContext; readonly head: LedgerHead }>;
 };
 
 /**
@@ -182,19 +185,35 @@ export class LedgerQueries {
     if (this.#waiting >= MAX_WAITING) throw new AppError("PAGE_BUSY");
     this.#waiting += 1;
     try {
-      return await this.#turns.take(async () => read(await this.#followed(), performance.now() + TURN_MS));
+      return await this.#turns.take(() => this.#atHead(read));
     } finally {
       this.#waiting -= 1;
     }
+  }
+
+  /** The agent keeps only the state of its newest block, so a query that a block overtakes begins again. */
+  async #atHead<Answer>(read: (ledger: OwnLedger, untilMs: number) => Promise<Answer>): Promise<Answer> {
+    let ledger = await this.#followed(false);
+    for (let tries = 0; tries < MAX_TRIES; tries += 1) {
+      const { height, base } = ledger.head;
+      try {
+        return await read(ledger, performance.now() + TURN_MS);
+      } catch (error) {
+        if (!isAgentError(error) || error.code !== "PAGE_BOOKS_UNREADABLE") throw error;
+        ledger = await this.#followed(true);
+        if (ledger.head.height === height && ledger.head.base === base) throw error;
+      }
+    }
+    throw new AgentError("API_BUSY");
   }
 
   /**
    * Returns the ledger reader, updated to the current head. The caches are cleared after a recovery or a rewind,
    * and when the ledger was downloaded again or now reaches further back.
    */
-  async #followed(): Promise<OwnLedger> {
+  async #followed(isFresh: boolean): Promise<OwnLedger> {
     const { standing, agent } = this.#modules;
-    const { context, head } = await standing();
+    const { context, head } = await standing(isFresh);
     const of = `${context.voters.chainId} ${head.name}`;
     if (this.#ledger === null || of !== this.#of || !(await this.#ledger.canFollow(head))) {
       this.#ledger = new OwnLedger(context, agent, this.#modules.bills);

@@ -119,13 +119,19 @@ export class LiveStatus {
   }
 
   /**
-   * Returns the last known ledger context and head.
+   * Returns the last known ledger context and head, or with `isFresh` those of a new request.
    *
-   * @throws AgentError if the agent has never responded
+   * @throws AgentError if the agent has never responded, or has not responded to the new request
    */
-  async standing(): Promise<{ readonly context: LedgerContext; readonly head: LedgerHead }> {
+  async standing(isFresh: boolean): Promise<{ readonly context: LedgerContext; readonly head: LedgerHead }> {
+    if (isFresh) {
+      await this.#asking;
+      this.#freshUntilMs = 0;
+    }
     await this.#refresh();
-    if (this.#heard === null || this.#context === null) throw this.#failure;
+    if (this.#heard === null || this.#context === null || (isFresh && this.#failure !== null))
+      throw this.#failure;
+
     const { name, ledger } = this.#heard.status;
     return { context: this.#context, head: { name, ...ledger, blockHash: ledger.head } };
   }

@@ -166,6 +166,23 @@ test("the sums of blocks that a rewind has replaced are forgotten", () =>
     assert.is(JSON.stringify(await sumsOf(queries, edges)), await gateway.sums(edges));
   }));
 
+test("a query that a block overtakes is answered at the new head, and one that never catches up is told to wait", () =>
+  withTemporaryDirectory(async (data) => {
+    const plan = { seed: 1, intervalMs: 900_000, blocks: 12, longestBlock: 1 };
+    const gateway = new TotalsGateway(await randomLedger(plan), data);
+    const { head, nextInterval, context } = gateway.source();
+    const edges = [context.genesis.firstInterval, nextInterval];
+    const behindBy = (blocks: number[]) =>
+      gateway.queries(() => {
+        const behind = blocks.shift() ?? 0;
+        return { height: head.height - behind, lastInterval: nextInterval - 1 - behind };
+      });
+
+    assert.is(JSON.stringify(await sumsOf(behindBy([1]), edges)), await gateway.sums(edges));
+    assert.equal(await behindBy([1]).balance(), await behindBy([]).balance());
+    assert.is(await sumsOf(behindBy([4, 3, 2, 1]), edges).catch(codeOf), "API_BUSY");
+  }));
+
 test.run();
 
 function failed(proof: ProofView): readonly string[] {

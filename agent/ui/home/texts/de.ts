@@ -40,6 +40,7 @@ export const de: Texts = {
     PAGE_CODE_SPENT: "Dieses Gateway hat keinen gültigen Code dieser Art. Ihr Installateur kann mit „edso owner code“ einen Besitzercode erstellen.",
     OWNER_LOGINS_UNCHANGED: "Ihre Wahl zur Anmeldung des Installateurs ließ sich nicht übernehmen. Vielleicht installiert das Gateway gerade Updates. Versuchen Sie es in einigen Minuten erneut, und starten Sie es neu, wenn das eine Stunde anhält. Hilft das nicht, erlauben Sie die Anmeldung jederzeit, bis Ihr Installateur das Gateway repariert hat.",
     OWNER_TOO_MANY_KEYS: "Sie haben bereits 20 API-Schlüssel. Entfernen Sie zuerst einen davon.",
+    API_BUSY: "Ihr Gateway ist ausgelastet. Bitte warten …",
     API_NO_SUCH_REFERENCE: "Diese Buchung ist in Ihrem Kontoauszug nicht enthalten.",
   },
   now: {

@@ -36,6 +36,7 @@ export const en = {
     PAGE_CODE_SPENT: "This gateway has no valid code of this kind. Your installer can create an owner code with “edso owner code”.",
     OWNER_LOGINS_UNCHANGED: "Your choice about the installer’s login could not be applied. The gateway may be installing updates, so try again in a few minutes, and restart it if this lasts for an hour. If that does not help, allow the login at all times until your installer has repaired the gateway.",
     OWNER_TOO_MANY_KEYS: "You already have 20 API keys. Remove one first.",
+    API_BUSY: "Your gateway is busy. Please wait …",
     API_NO_SUCH_REFERENCE: "This entry is not in your statement.",
   } as ByName,
   now: {
