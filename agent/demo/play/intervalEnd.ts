@@ -23,10 +23,10 @@ const BEFORE_BOUNDARY_MS = 60_000;
 const SYNC_SKIP_MS = 20_000;
 /**
  * A lost message is repeated only by a timer, so the standing clock advances by this share of the time in which the
- * process has nothing to do. A busy computer leaves it no such time.
+ * process has nothing to do and waits for no file. A busy computer leaves it no such time.
  */
 const IDLE_SHARE = 1 / 5;
-/** The clock advances this much with each check while the round of an offline DSO has to time out. */
+/** The clock advances this much with each check while the street needs a timer, as it does to recall an offline DSO. */
 const TIMEOUT_STEP_MS = 250;
 /** After this much of the street's time without a block, the street lacks a quorum, and the clock runs again. */
 const MAX_BLOCK_WAIT_MS = 20_000;
@@ -68,9 +68,12 @@ export class IntervalEnd {
     const { clock, network } = this.#modules;
     if (clock.isStanding) return true;
     if (!(await this.#areLevel()) || !network.isQuiet) return false;
-    if (network.haveExchanged(this.#online())) return true;
 
-    clock.skipTo(Math.min(clock.nowMs() + SYNC_SKIP_MS, this.#endMs() - 2 * BEFORE_BOUNDARY_MS));
+    // A reading that no sync request of a whole interval has brought is not awaited any longer.
+    const nextMs = clock.nowMs() + SYNC_SKIP_MS;
+    if (network.haveExchanged(this.#online()) || nextMs >= this.#endMs() - BEFORE_BOUNDARY_MS) return true;
+
+    clock.skipTo(nextMs);
     return false;
   }
 
@@ -84,16 +87,30 @@ export class IntervalEnd {
     clock.runUntil(endMs);
     clock.skipTo(endMs);
     await this.#waitFor(() => this.#haveRead(interval), endMs + boundaryToleranceMs(INTERVAL_MS));
+    await this.#endGrace(endMs);
 
-    clock.skipTo(endMs + graceMs(INTERVAL_MS));
+    network.noteBlockDue();
     if (due !== null) {
       const isDsoOffline = () => !this.#online().includes(this.#dsoOfRound(due));
       await this.#waitFor(() => this.#haveBlock(due), clock.nowMs() + MAX_BLOCK_WAIT_MS, isDsoOffline);
     }
 
-    network.noteBlock();
     this.#events = null;
     this.#release();
+  }
+
+  /**
+   * The gateways ask for a lost reading in the middle of the grace period. The clock does not skip after that, because
+   * a skip would delay the short timers that end the period.
+   */
+  async #endGrace(boundaryMs: number): Promise<void> {
+    const { clock, network } = this.#modules;
+    const lengthMs = graceMs(INTERVAL_MS);
+    const maySkip = () =>
+      network.haveExchanged(this.#online()) && network.isQuiet && clock.nowMs() < boundaryMs + lengthMs / 2;
+
+    await this.#waitFor(maySkip, boundaryMs + lengthMs, () => network.isQuiet);
+    clock.skipTo(boundaryMs + lengthMs);
   }
 
   async #waitFor(isDone: () => boolean, limitMs: number, needsTimeout = () => false): Promise<void> {
@@ -104,7 +121,9 @@ export class IntervalEnd {
 
       // A process that is suspended counts as idle for all that time.
       const idleMs = Math.min(performance.eventLoopUtilization(before).idle, CHECK_MS);
-      clock.pass(needsTimeout() ? TIMEOUT_STEP_MS : idleMs * IDLE_SHARE);
+      const waitsForFile = process.getActiveResourcesInfo().some((kind) => kind.startsWith("FSReq"));
+      if (needsTimeout()) clock.pass(TIMEOUT_STEP_MS);
+      else if (!waitsForFile) clock.pass(idleMs * IDLE_SHARE);
     }
   }
 
@@ -132,7 +151,7 @@ export class IntervalEnd {
     const hasRead = (name: string) =>
       network.hasSent(name, interval) ||
       this.#events?.some(({ gateway, event }) => gateway === name && NO_READING.has(event));
-    return this.#metering().every(hasRead) && network.haveExchanged(this.#online()) && network.isQuiet;
+    return this.#metering().every(hasRead);
   }
 
   #haveBlock(due: DueBlock): boolean {

@@ -15,7 +15,7 @@ type Link = { readonly transport: Transport; roster: readonly RosterEntry[] };
 /** All gateways are given by name. */
 export class Network {
   readonly #links = new Map<string, Link>();
-  /** The readings that no block has settled yet. Each block leaves only those of a gateway that is offline. */
+  /** The readings for the next block, and those of a gateway that is offline. */
   #readings: SentReading[] = [];
   #offline: string | null = null;
   #requests = 0;
@@ -60,8 +60,11 @@ export class Network {
       },
       start: (validate) =>
         transport.start((message) => {
-          this.#noteReceived(name, message.bytes);
-          return validate(message);
+          // A gateway that is one block behind ignores a catch-up reading, and has to fetch it later.
+          const verdict = validate(message);
+          if (verdict.kind === "accept" || verdict.code !== "READING_OPEN_INTERVAL")
+            this.#noteReceived(name, message.bytes);
+          return verdict;
         }),
       request: async (peerId, bytes, limits) => {
         this.#requests += 1;
@@ -91,8 +94,8 @@ export class Network {
     );
   }
 
-  /** Forgets the readings that had their chance to be in the newest block. */
-  noteBlock(): void {
+  /** Forgets the readings for the block that is due. Call it before that block, which may cause catch-up readings. */
+  noteBlockDue(): void {
     this.#readings = this.#readings.filter(({ author }) => author === this.#offline);
   }
 
