@@ -11,7 +11,7 @@ import { blocksAbove } from "../../../agent/demo/play/narrator.ts";
 import type { DemoAction, DemoStory, LateTrades } from "../../../agent/web/demo/demoRoutes.ts";
 import { QUARTER_MS } from "../base/quarterMs.ts";
 import { eventually } from "../base/until.ts";
-import { DEMO_CALENDAR, DEMO_HOMES, trueAmounts } from "../processes/demoFlows.ts";
+import { DEMO_CALENDAR, DEMO_HOMES, surplusKwh, trueAmounts } from "../processes/demoFlows.ts";
 import { agentAt } from "../processes/nextBlock.ts";
 import { askDemo } from "../processes/playableDemo.ts";
 import type { Tab } from "./chromium.ts";
@@ -20,6 +20,7 @@ const OWN = "solar-house";
 const MAX_QUARTER_HOURS = 3;
 /** A fifth of a cent allows for registers in whole Wh. */
 const TOLERANCE_EUROS = 0.002;
+const TOLERANCE_WH = 10;
 const BUTTONS: Readonly<Record<DemoAction, string>> = {
   "next-interval": "Next quarter hour",
   cheat: "Make the DSO cheat",
@@ -48,8 +49,8 @@ export class DemoVisitor {
   readonly #demo: Demo;
   #offline: string | null = null;
   #isUnplugged = false;
-  /** The quarter hours without the internet. */
-  #outage: readonly IntervalView[] = [];
+  /** The quarter hours that each home has missed since its last repair. */
+  readonly #gaps = new Map<string, readonly IntervalView[]>();
 
   constructor(tab: Tab, demo: Demo) {
     this.#tab = tab;
@@ -64,14 +65,16 @@ export class DemoVisitor {
     assert.ok(intervals.length <= MAX_QUARTER_HOURS, `${action} has taken ${intervals.length} quarter hours`);
 
     // A home that is read again lacks the first sample of the quarter hour in which that began.
-    for (const [index, { members }] of intervals.entries()) {
+    for (const [index, interval] of intervals.entries()) {
       const unread = index === 0 && action !== "restore-internet" && repaired ? [repaired] : [];
-      const missing = members.filter(({ missing }) => missing).map(({ name }) => name);
+      const missing = interval.members.filter(({ missing }) => missing).map(({ name }) => name);
       assert.equal(missing.sort(), [...new Set([...this.#faulty(), ...unread])].sort(), `${action}: missing`);
+      for (const name of missing) this.#gaps.set(name, [...(this.#gaps.get(name) ?? []), interval]);
     }
 
-    if (action === "cut-internet") this.#outage = intervals;
+    await this.#checkLedgers(outcome);
     if (action === "restore-internet") await this.#checkAmounts(repaired!, story.lateTrades!);
+    if (repaired) await this.#checkLateEnergy(repaired);
 
     await this.#tab.waitsFor(
       `document.querySelector(".demo-story code")?.textContent === ${JSON.stringify(story.log.join("\n"))}`,
@@ -79,6 +82,8 @@ export class DemoVisitor {
     const shown = await this.#tab.evaluate("document.querySelector('.demo [role=status]').textContent");
     const told = shown.replace(/\s+/g, " ").trim();
     assert.is(told, this.#sentences(outcome, repaired).join(" "));
+
+    if (repaired) this.#gaps.delete(repaired);
     return told;
   }
 
@@ -164,7 +169,8 @@ export class DemoVisitor {
   /** The figures are the story's, which {@link #checkAmounts} has checked. */
   #lateTradeSentences(home: string, { homes: [late], ownChange }: LateTrades): readonly string[] {
     const { bought, sold } = late!;
-    const span = `from ${time(this.#outage[0]!.interval)} to ${time(this.#outage.at(-1)!.interval + 1)}`;
+    const gap = this.#gaps.get(home)!;
+    const span = `from ${time(gap[0]!.interval)} to ${time(gap.at(-1)!.interval + 1)}`;
     const change = `${Number(ownChange) > 0 ? "+" : "−"}${euros(Math.abs(Number(ownChange)))}`;
     return [
       `The readings of ${home} ${span} have arrived, and the street has traded them as if they had come on time.`,
@@ -179,8 +185,8 @@ export class DemoVisitor {
 
   /** Compares the story's amounts, and each home's statement on its own gateway, with those of a punctual street. */
   async #checkAmounts(home: string, { homes: [late], ownChange }: LateTrades): Promise<void> {
-    const [{ height, members }] = this.#outage as [IntervalView];
-    const intervals = this.#outage.map(({ interval }) => interval);
+    const gap = this.#gaps.get(home)!;
+    const intervals = gap.map(({ interval }) => interval);
     const { bought, sold } = trueAmounts(home, intervals);
     assertEuros(late!.bought.amount, bought, `what ${home} has bought`);
     assertEuros(late!.sold.amount, sold, `what ${home} has sold`);
@@ -188,15 +194,46 @@ export class DemoVisitor {
     const gain = trueAmounts(OWN, intervals).change - trueAmounts(OWN, intervals, home).change;
     assertEuros(ownChange, gain, "the change of the visitor's account");
 
-    for (const { name, address } of members) {
-      const directory = join(this.#demo.data, name);
-      const blocks = await blocksAbove(height - 1, { directory, socketPath: join(directory, "agent.sock") });
-      const keys = new Set(address.match(/meter1[0-9a-z]+/));
-      const lines = blocks.flatMap((block) => finalLines(block, keys));
-      const own = lines.filter(({ interval }) => intervals.includes(interval));
-      const change = own.reduce((sum, line) => sum + changeOf(line), 0n);
+    for (const name of DEMO_HOMES) {
+      const change = (await this.#statement(name, gap)).reduce((sum, line) => sum + changeOf(line), 0n);
       assertEuros(change, trueAmounts(name, intervals).change, `the statement of ${name}`);
     }
+  }
+
+  /** Compares the energy that a home's statement has for its gap with the simulated power. */
+  async #checkLateEnergy(home: string): Promise<void> {
+    const gap = this.#gaps.get(home)!;
+    const lines = await this.#statement(home, gap);
+    const settledWh = Number(lines.reduce((sum, { given, received }) => sum + given - received, 0n));
+    const trueWh = gap.reduce((sum, { interval }) => sum + 1_000 * surplusKwh(home, interval), 0);
+    assert.ok(
+      Math.abs(settledWh - trueWh) < TOLERANCE_WH,
+      `${home} has ${settledWh} Wh, and not ${trueWh} Wh`,
+    );
+  }
+
+  /** The story takes the other homes' part from their logs, so it is compared with their ledgers. */
+  async #checkLedgers({ action, intervals, story }: Outcome): Promise<void> {
+    const last = intervals.at(-1)!;
+    for (const name of DEMO_HOMES.filter((name) => name !== this.#offline))
+      assert.equal(await agentAt(join(this.#demo.data, name)).intervals(last.height), [last], name);
+
+    const isInvented = last.trades.some(({ wh }) => wh >= 5_000);
+    assert.not.ok(isInvented, "the ledger has the invented sale");
+
+    if (action !== "stop-dso") return;
+    const { office } = await agentAt(join(this.#demo.data, OWN)).status();
+    assert.equal(story.recall!.by, office!.mandate.signedBy.toSorted(), "the signatures of the recall");
+  }
+
+  /** Returns the lines that a home's own gateway has for these quarter hours. */
+  async #statement(home: string, gap: readonly IntervalView[]) {
+    const [{ height, members }] = gap as [IntervalView];
+    const directory = join(this.#demo.data, home);
+    const blocks = await blocksAbove(height - 1, { directory, socketPath: join(directory, "agent.sock") });
+    const keys = new Set(members.find(({ name }) => name === home)!.address.match(/meter1[0-9a-z]+/));
+    const lines = blocks.flatMap((block) => finalLines(block, keys));
+    return lines.filter((line) => gap.some(({ interval }) => interval === line.interval));
   }
 
   #hasRecalled(name: string, height: number, reason: string): boolean {

@@ -43,7 +43,8 @@ export function trueAmounts(home: string, intervals: readonly number[], absent?:
   return sums;
 }
 
-function surplusKwh(home: string, interval: number): number {
+/** Returns what a home has generated in an interval, minus what it has consumed. */
+export function surplusKwh(home: string, interval: number): number {
   const time = { startedAtMs: 0, startMinute: 0, timeLapse: 1 };
   const first = (interval - DEMO_CALENDAR.billed.from) * SECONDS - LAG_SECONDS;
   const wattSeconds = HOMES.find(({ name }) => name === home)!.meters.flatMap((meter) => {
