@@ -2,7 +2,6 @@
  * Sets up what all services of a gateway share: the open ledger, the peers' claimed heads, the publisher and
  * fault handling.
  */
-import { hasMovedOut } from "../core/ledger/state/movedOut.ts";
 import type { MemberId } from "../core/membership/address.ts";
 import { chainIdOf } from "../core/membership/genesis.ts";
 import type { RosterMember } from "../core/membership/roster.ts";
@@ -168,7 +167,6 @@ async function guardClock(
   const clock = new GuardedClock({
     ...modules,
     ledgerEndMs: () => chainEndMs(ledger.state, reachedHeight, ledger.next.genesis.intervalMs),
-    hasMovedOut: () => hasMovedOut(ledger.state, modules.self),
     neighboursNowMs: () => neighboursNowMs({ ...modules, clocks }),
   });
   closers.push(() => clock.stop());

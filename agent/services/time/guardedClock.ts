@@ -49,8 +49,6 @@ export type GuardedClockModules = {
   readonly clockNotes?: ClockNotes;
   /** Returns the end of the last interval that the chain is known to have closed. */
   readonly ledgerEndMs: () => number;
-  /** Returns true if the gateway has moved out, so that its ledger will not grow. */
-  readonly hasMovedOut?: () => boolean;
   /** Returns the time according to the other voters, or null if too few of them have reported one. */
   readonly neighboursNowMs: () => number | null;
   readonly logger: Logger;
@@ -161,10 +159,10 @@ export class GuardedClock implements Clock {
 
   /** Without new blocks, only this note lets the clock stay trusted after a restart. */
   #noteTrusted(): void {
-    const { clock, clockNotes, hasMovedOut, logger } = this.#modules;
+    const { clock, clockNotes, ledgerEndMs, logger } = this.#modules;
     const nowMs = clock.nowMs();
-    if (this.#isStopped || nowMs - (this.#confirmedAtMs ?? 0) < DAY_MS) return;
-    if (!hasMovedOut?.() || this.trust() !== "synchronised") return;
+    if (this.#isStopped || nowMs - Math.max(ledgerEndMs(), this.#confirmedAtMs ?? 0) < DAY_MS) return;
+    if (this.trust() !== "synchronised") return;
 
     this.#confirmedAtMs = nowMs;
     this.#writes = this.#writes

@@ -120,6 +120,15 @@ test("a gateway that was unplugged before its removal keeps only the newest bloc
   await street.stop();
 });
 
+test("a gateway that has missed its removal keeps trusting its clock across restarts, and prunes", async () => {
+  const street = await runningStreet(4);
+  await street.stop();
+  const newest = street.gateway("dep4").storeDisk.blocks.at(-1);
+  for (const days of [20, 20, 19]) assert.equal(await basesAfter(street, days), [0]);
+  assert.equal(await basesAfter(street, 2), [newest.height]);
+  await street.stop();
+});
+
 test("a street that stood still for longer than its retention resumes, and two gateways have every block", async () => {
   // Long intervals keep the catching up short.
   const street = await runningStreet(5, { intervalMs: HOUR_MS });

@@ -25,6 +25,7 @@ function world() {
       clockNotes: {
         confirmedAtMs: async () => facts.vouchedAtMs,
         steppedToMs: async () => facts.steppedToMs,
+        noteTrusted: async (atMs) => void Object.assign(facts, { vouchedAtMs: atMs }),
         noteStep: async (toMs) => void Object.assign(facts, { steppedToMs: toMs }),
       },
       ledgerEndMs: () => ledgerEndMs,
