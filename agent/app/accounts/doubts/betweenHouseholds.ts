@@ -17,7 +17,7 @@ import { addFinding, overlapsOf } from "./findings.ts";
 import { isPaidToOwnSupplier, type LedgerSearch, statedIn } from "./ledgerSearch.ts";
 import { shareOf } from "./proposedEnergy.ts";
 import type { SettledRuns } from "./unsettledGaps.ts";
-import { countedImport, type Gap, runsAtSameHours, usualImport } from "./usualEnergy.ts";
+import { countedImport, estimatedImport, type Gap, usualImport } from "./usualEnergy.ts";
 
 const CAUSE = "between-households";
 
@@ -31,10 +31,9 @@ export async function findEnergyBetweenHouseholds(
 ): Promise<void> {
   for (const [at, next] of street.households.entries()) {
     const hasEarlierReading = [...next.keys].some((key) => (scan.opening.get(key)?.sequence ?? 0) > 0);
-    const settled = scan.byKey.get(next.member);
     const former = formerOf(next, street.households.slice(0, at));
 
-    if (former && settled && !hasEarlierReading) await findBetween(street, search, former, next, settled);
+    if (former && !hasEarlierReading) await findBetween(street, search, scan, former, next);
   }
 }
 
@@ -49,18 +48,20 @@ function formerOf(next: Household, earlier: readonly Household[]): Household | u
 async function findBetween(
   street: StreetAccounts,
   search: LedgerSearch,
+  { byKey }: BlockScan,
   former: Household,
   next: Household,
-  settled: SettledRuns,
 ): Promise<void> {
-  const [first] = settled.runs.toSorted((one, other) => one.from - other.from);
-  if (first === undefined) return;
+  const settled = byKey.get(next.member);
+  const first = settled?.runs.toSorted((one, other) => one.from - other.from)[0];
+  if (settled === undefined || first === undefined) return;
 
   const { left, last } = await departureOf(street, former);
   const between = { from: left, to: first.from };
   const gap: Gap = { from: last?.to ?? left, to: first.from, start: last?.end ?? [], end: first.start };
   if (left >= first.from || isPaidToOwnSupplier(search, left)) return;
-  const lacking = { ...between, wh: await importAfter(search, former, settled, gap, left) };
+  const formerRuns = { keys: former.keys, runs: byKey.get(former.member)?.runs ?? [] };
+  const lacking = { ...between, wh: await importAfter(search, formerRuns, settled, gap, left) };
 
   // Until a dated move says otherwise, the next household pays, because a move-out is signed on the day of the move.
   const movedIn = next.tenancy?.from ?? -Infinity;
@@ -84,7 +85,7 @@ async function findBetween(
 /** Returns the import less the export of the part of a gap that follows the former membership. */
 async function importAfter(
   search: LedgerSearch,
-  former: Household,
+  former: Pick<Household, "keys"> & Pick<SettledRuns, "runs">,
   settled: SettledRuns,
   gap: Gap,
   left: number,
@@ -94,9 +95,9 @@ async function importAfter(
 
   // The counters also include a gap before the removal, whose own doubt proposes the former household's usual energy.
   const before = { from: gap.from, to: left };
-  const runs = await runsAtSameHours(search, former, before);
+  const proposed = await estimatedImport(search, former, { ...settled, runs: former.runs }, before);
   const byTime = (counted * BigInt(left - gap.from)) / BigInt(gap.to - gap.from);
-  const rest = counted - (usualImport({ ...settled, runs }, before) ?? byTime);
+  const rest = counted - (proposed ?? byTime);
   return rest * counted < 0n ? 0n : rest;
 }
 

@@ -24,7 +24,7 @@ import {
   unstatedTimes,
 } from "./ledgerSearch.ts";
 import { proposeEnergy } from "./proposedEnergy.ts";
-import { countedImport, type Gap, importOf, usualImport } from "./usualEnergy.ts";
+import { countedImport, estimatedImport, type Gap, importOf } from "./usualEnergy.ts";
 
 /** The times for which an owner's energy is settled, with the registers of its meters at their ends. */
 export type SettledRuns = {
@@ -74,7 +74,7 @@ export async function findUnsettledGaps(
   since: number,
 ): Promise<void> {
   for (const gap of unsettledGaps(search, settled).filter(({ to }) => to > since)) {
-    const wh = countedImport(settled, gap) ?? usualImport(settled, gap);
+    const wh = countedImport(settled, gap) ?? (await estimatedImport(search, settled.owner, settled, gap));
     await proposeEnergy(search, settled.owner, "unsettled-gap", { ...gap, wh });
   }
 

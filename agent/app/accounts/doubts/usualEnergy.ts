@@ -83,6 +83,17 @@ export function usualAdvance({ roles, runs }: MeterRuns, at: number, time: Span)
   return (totalOf(known, (run) => advanceOf(run, at)) * BigInt(time.to - time.from)) / length;
 }
 
+/** Returns an owner's usual import less its usual export in a time. Without the week before, its other runs serve. */
+export async function estimatedImport(
+  search: LedgerSearch,
+  owner: Pick<Owner, "keys">,
+  settled: MeterRuns,
+  time: Span,
+): Promise<bigint | null> {
+  const runs = await runsAtSameHours(search, owner, time);
+  return usualImport({ ...settled, runs }, time) ?? usualImport(settled, time);
+}
+
 /** Returns the mean import less the mean export in a time of this length, or null if no run shows them. */
 export function usualImport(settled: MeterRuns, time: Span): bigint | null {
   if (usualAdvance(settled, 0, time) === null) return null;

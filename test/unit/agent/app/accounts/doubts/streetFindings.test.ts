@@ -463,11 +463,15 @@ withStreet(
 const FORMER = { ...HOUSEHOLDS[0], to: day(2), hasLeft: true };
 const NEXT = { ...HOUSEHOLDS[2], name: "oak", from: day(6) };
 
+function ofAsh(oneDay) {
+  oneDay.late[0].signed.reading.member = ASH;
+  oneDay.late[0].correction.member = ASH;
+  return oneDay;
+}
+
 /** Returns a street in which the next household uses 4 kWh on day 6, from a counter that shows `startWh`. */
 function withNextHousehold(startWh, secondDay = {}) {
-  const first = counted(6, 7, startWh, startWh + 4_000n);
-  first.late[0].signed.reading.member = ASH;
-  first.late[0].correction.member = ASH;
+  const first = ofAsh(counted(6, 7, startWh, startWh + 4_000n));
   return {
     blocks: [counted(1, 2, 40_000n, 50_000n), secondDay, {}, {}, {}, {}, first, {}],
     households: [FORMER, HOUSEHOLDS[1], NEXT],
@@ -530,6 +534,29 @@ for (const [what, plan, doubts] of [
     assert.equal((await run(1, 8)).doubts, doubts);
   });
 
+// Oak uses 10 kWh a day for 14 days and 2 kWh a day for a week, and is then silent for the 10 days before its removal.
+withStreet(
+  "a gap before the removal and the time between two households add up to what the counter shows",
+  {
+    blocks: [
+      ...Array(13).fill({}),
+      counted(1, 15, 0n, 140_000n),
+      ...Array(6).fill({}),
+      counted(15, 22, 140_000n, 154_000n),
+      ...Array.from({ length: 10 }, (_, at) => missing(22 + at)),
+      ...Array(4).fill({}),
+      ofAsh(counted(36, 37, 214_000n, 218_000n)),
+    ],
+    households: [{ ...FORMER, to: day(32) }, HOUSEHOLDS[1], { ...NEXT, from: day(36) }],
+  },
+  async ({ run }) => {
+    assert.equal((await run(1, 37)).doubts, [
+      "0001 unsettled-gap 20000 640",
+      "0003 between-households 40000 1280",
+    ]);
+  },
+);
+
 withStreet(
   "the energy between two households is on the next bill if the first reading arrives after its own",
   { ...withNextHousehold(70_000n), settings: { memberFee: "31" } },
@@ -547,9 +574,7 @@ withStreet(
   "the next household's first day is charged once if its reading arrives after the bill",
   { ...withNextHousehold(70_000n), households: [FORMER, HOUSEHOLDS[1], { ...NEXT, from: day(5) }] },
   async ({ run, decide, change }) => {
-    const firstDay = counted(5, 6, 58_000n, 70_000n);
-    firstDay.late[0].signed.reading.member = ASH;
-    firstDay.late[0].correction.member = ASH;
+    const firstDay = ofAsh(counted(5, 6, 58_000n, 70_000n));
     change({ blocks: [...withNextHousehold(70_000n).blocks.with(7, firstDay), {}] });
     await decide(1, 8, "accept");
     await (await run(1, 8)).commit();
