@@ -16,6 +16,7 @@ export const DOUBT_CAUSES = [
   "unsettled-gap",
   "settled-gap",
   "missing-counter",
+  "own-use",
   "between-households",
   "long-gap",
   "missing-blocks",

@@ -186,6 +186,60 @@ for (const [when, diesAt, doubted] of [
     );
   });
 
+test("a home pays nothing for its own energy while its inverter is unread, and a sleeping inverter causes no doubt", () => {
+  // Four homes use 500 Wh in each hour. Their roofs give 300 Wh at dawn, and 2 kWh in each of the next eight hours.
+  const first = hourAt("2026-06-01");
+  const generatedAt = (hour: number) => (hour === 7 ? 300 : hour > 7 && hour < 16 ? 2_000 : 0);
+  const planted = ["dep1", "dep2", "dep3", "dep4", "dep5", "dep6"].flatMap((name, home) =>
+    Array.from({ length: 5 * 24 }, (_, hour) => [
+      `${name} ${first + hour}`,
+      home < 4 ? [generatedAt(hour % 24), 500] : [0, 0],
+    ]),
+  );
+  const nights = [1, 2, 3, 4].map((day) => ({
+    from: `2026-06-0${day} 17:00`,
+    to: `2026-06-0${day + 1} 08:00`,
+  }));
+  const plan = {
+    from: "2026-06-01",
+    until: "2026-06-06",
+    planted: Object.fromEntries(planted),
+    unread: [
+      { name: "dep1", from: "2026-06-02 12:00", to: "2026-06-05 10:00" },
+      { name: "dep2", from: "2026-06-02 12:00", to: "2026-06-05 10:00" },
+      ...nights.map((night) => ({ name: "dep3", ...night })),
+    ],
+    // The inverter of dep2 responds again while its gateway is off.
+    outages: [{ name: "dep2", from: "2026-06-05 04:00", to: "2026-06-05 10:00", isOff: true }],
+  };
+
+  return withTreasurer(async ({ ok, bills }) => {
+    const earlier = await bills("--all --from 2026-06-01 --to 2026-06-04");
+
+    // The own use is 2 kWh on the first day, 4.3 kWh on each whole day, and 1.3 kWh on the last.
+    const period = "--from 2026-06-04 --to 2026-06-06";
+    const { doubts = [] }: BillsView = JSON.parse(await ok(`bill --all ${period} --draft --json`));
+    assert.equal(
+      doubts.map(({ account, cause, isSale = false, wh }) => [account, cause, isSale, wh]),
+      [
+        ["0001", "own-use", false, 11_900],
+        ["0001", "own-use", true, 11_900],
+        ["0002", "own-use", false, 10_600],
+        ["0002", "own-use", true, 10_600],
+      ],
+    );
+
+    await ok(`books decide --all ${period} --accept --yes`);
+    const all = [...earlier, ...(await bills(`--all ${period}`))];
+    assert.not.ok(all.some(({ account, doubts }) => account === "0003" && doubts));
+
+    // On each of five days, the home has really bought 7.7 kWh at 0.32 and fed in 12 kWh at 0.08.
+    const lines = all.filter(({ account }) => account === "0001").flatMap(({ figures }) => figures.lines);
+    const cents = lines.reduce((sum, { microCoins }) => sum + Number(microCoins), 0) / 10_000;
+    assert.is(Math.round(cents), 752);
+  }, plan);
+});
+
 test("a site's bill waits for a wrong meter, and the ledger's balance follows the decision", () =>
   withBilledHouse(async ({ directory, past, until, ok, code, balance }) => {
     await until("2025-03-30");

@@ -23,8 +23,8 @@ const MOST_INTERVALS_AFTER = 100;
 /** A catch-up reading is signed only after a block, so the outboxes must be empty for several intervals. */
 const QUIET_INTERVALS = 3;
 
-/** The doubts that an outage of more than 35 days may cause, or a meter that is replaced while little energy flows. */
-const GAP_CAUSES = ["unsettled-gap", "long-gap", "missing-counter"];
+/** The doubts that an outage of more than 35 days may cause, or a meter that is silent or replaced. */
+const GAP_CAUSES = ["unsettled-gap", "long-gap", "missing-counter", "own-use"];
 
 /** What a run leaves behind. The maps are by home. */
 export type Outcome = {

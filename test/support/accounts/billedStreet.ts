@@ -54,6 +54,8 @@ export type BilledPlan = {
   /** The local time of a reading of dep2 that arrives one block late. */
   readonly late?: string;
   readonly outages?: readonly Outage[];
+  /** The local times between which a home's generation meter is unread. Their last hour states all its energy. */
+  readonly unread?: readonly Omit<Outage, "isOff">[];
   /** The GridAdmin's other transactions, by local time. */
   readonly transactions?: Readonly<Record<string, TransactionContent>>;
   readonly tariff?: TariffRequest;
@@ -115,6 +117,8 @@ export class BilledStreet {
   readonly flows = new Map<string, readonly [generatedWh: number, consumedWh: number]>();
   readonly #households = new PaperHouseholds();
   readonly #servers = new Map<string, ApiServer>();
+  /** The generation register at the start of each time in which it is unread. */
+  readonly #lastRead = new Map<Outage, bigint>();
   readonly #plan: BilledPlan;
 
   constructor(plan: BilledPlan) {
@@ -260,11 +264,29 @@ export class BilledStreet {
         sequence: interval - this.street.genesis.body.firstInterval + 1,
         boot: 1,
         time: "synchronised",
-        content: measuredFrom(before, flow),
+        content: this.#measured(meters, interval, before, flow),
         knows: this.#plan.outdated ? this.#plan.protocolVersion : NEWEST_PROTOCOL_VERSION,
       };
       return signedIn(next, reading);
     });
+  }
+
+  #measured(
+    home: string,
+    hour: number,
+    before: readonly [bigint, bigint],
+    flow: readonly [number, number],
+  ): Measured {
+    const unread = this.#plan.unread?.find(
+      ({ name, from, to }) => name === home && hourAt(from) <= hour && hour < hourAt(to),
+    );
+    if (unread === undefined) return measuredFrom(before, flow);
+
+    const lastRead = this.#lastRead.get(unread) ?? before[0];
+    this.#lastRead.set(unread, lastRead);
+    const arrears = hour + 1 === hourAt(unread.to) ? Number(before[0] - lastRead) + flow[0] : 0;
+    const content = measuredFrom([lastRead, before[1]], [arrears, flow[1]]);
+    return { ...content, meters: content.meters.with(0, { ...content.meters[0]!, resolutionMilliWh: 0 }) };
   }
 }
 

@@ -16,6 +16,7 @@ import { openingState, type StreetAccounts } from "../street/streetAccounts.ts";
 import { overlapsOf, type Span } from "./findings.ts";
 import type { Owner } from "./ledgerSearch.ts";
 import type { CatchUp } from "./missingCounters.ts";
+import { type UnreadGeneration, unreadGenerationOf } from "./ownUse.ts";
 import type { SettledRuns } from "./unsettledGaps.ts";
 import { runsIn } from "./usualEnergy.ts";
 
@@ -29,6 +30,7 @@ export type BlockScan = {
   readonly byKey: ReadonlyMap<MemberId, SettledRuns>;
   readonly limited: LimitedEnergy[];
   readonly catchUps: (CatchUp & { readonly member: MemberId })[];
+  readonly unread: (UnreadGeneration & { readonly member: MemberId })[];
   /** The late energy of more than 35 days. */
   readonly longGaps: LateEntry[];
   /** The late energy that this gateway cannot settle finally. */
@@ -39,7 +41,7 @@ export type BlockScan = {
 export async function openScan({ ledger, households }: StreetAccounts, from: number): Promise<BlockScan> {
   const first = await openingState(ledger, from);
   const byKey = settledRuns(ledger, ownersOf(households), first);
-  const found = { limited: [], catchUps: [], longGaps: [], unchecked: [] };
+  const found = { limited: [], catchUps: [], unread: [], longGaps: [], unchecked: [] };
   return { from: first.nextInterval, opening: first.members, last: first, byKey, ...found };
 }
 
@@ -54,6 +56,7 @@ export function addToScan(scan: BlockScan, block: FinalBlock, intervalMs: number
     const { correction, outage } = entry;
     const late = { ...outage, member: correction.member, since: correction.basis?.since };
     if (late.start.length > 0) scan.catchUps.push(late);
+    scan.unread.push(...unreadGenerationOf(entry).map((one) => ({ ...one, member: correction.member })));
     if (outage.from < oldestOpen(outage.to, intervalMs)) scan.longGaps.push(entry);
   }
   scan.unchecked.push(...(block.final?.unchecked ?? []).map((span) => ({ ...span, booked })));

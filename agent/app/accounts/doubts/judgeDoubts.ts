@@ -75,9 +75,10 @@ function bySize({ settings }: Part, { cause, stake, proposed }: Finding): Outcom
   return { cents: centsOf(takesBack(cause) ? amount : least(amount, 0n), settings), decidedBy: "threshold" };
 }
 
-/** Every replacement switches a meter off for a while, so a small shortfall against its usual energy is no doubt. */
+/** Every replacement or restart leaves a meter unread for a while, so a small estimate for such a time is no doubt. */
 function isDoubt({ settings }: Part, { cause, stake }: Finding): boolean {
-  return cause === "missing-counter" && stake !== null ? !isSmall(settings, stake) : stake !== 0n;
+  const isEstimate = cause === "missing-counter" || cause === "own-use";
+  return isEstimate && stake !== null ? !isSmall(settings, stake) : stake !== 0n;
 }
 
 function isSmall({ currency }: Part["settings"], amount: bigint): boolean {

@@ -12,6 +12,7 @@ import { HOUR_MS } from "../../../core/units.ts";
 import { overlapsOf, type Span } from "./findings.ts";
 import type { LedgerSearch } from "./ledgerSearch.ts";
 import { causeOf, directionOf } from "./miscountedEnergy.ts";
+import type { UnreadGeneration } from "./ownUse.ts";
 import { proposeEnergy } from "./proposedEnergy.ts";
 import type { SettledRuns } from "./unsettledGaps.ts";
 import {
@@ -32,12 +33,13 @@ type RolesBefore = (interval: number) => Promise<readonly MeterRole[]>;
 /** What a late reading states for a counter that the owner had before it. */
 type Advance = { readonly wh: bigint; readonly continues: boolean };
 
+/** Returns the generation that it has found to be missing. */
 export async function findMissingCounters(
   search: LedgerSearch,
   settled: SettledRuns,
   lates: readonly CatchUp[],
   rolesBefore: RolesBefore,
-): Promise<void> {
+): Promise<readonly UnreadGeneration[]> {
   const ends = new Map<number, Gap["end"]>();
   const starts = new Map<number, Gap["start"]>();
   for (const { from, to, start, end } of settled.runs) {
@@ -47,6 +49,7 @@ export async function findMissingCounters(
 
   // A generator can stay unread through several gaps, and each of its times must be proposed once.
   const judgedUntil = new Map<number, number>();
+  const lost: UnreadGeneration[] = [];
   for (const late of lates.toSorted((one, other) => one.to - other.to)) {
     const advances = advancesOf(late, ends.get(late.from), starts.get(late.to));
     const standstills = standstillsOf(search, settled, late);
@@ -61,9 +64,12 @@ export async function findMissingCounters(
 
       const from = Math.max(counter.role === "generation" ? since : late.from, judgedUntil.get(at) ?? 0);
       judgedUntil.set(at, late.to);
-      await proposeRest(search, { ...settled, roles }, at, { from, to: late.to }, wh);
+      const gap = { from, to: late.to };
+      const restWh = await proposeRest(search, { ...settled, roles }, at, gap, wh);
+      if (counter.role === "generation" && restWh > 0n) lost.push({ ...gap, wh: restWh });
     }
   }
+  return lost;
 }
 
 function advancesOf(late: CatchUp, before = late.start, after = late.end): readonly Advance[] {
@@ -90,14 +96,14 @@ function concerns(period: MismatchPeriod, { meter, sign }: Counter): boolean {
   return period.meter === meter && directionOf(period) !== sign > 0n;
 }
 
-/** Proposes what a counter usually counts in a gap, less what it has counted. */
+/** Proposes what a counter usually counts in a gap, less what it has counted, and returns that energy. */
 async function proposeRest(
   search: LedgerSearch,
   { owner, roles, runs }: SettledRuns,
   at: number,
   gap: Span,
   countedWh: bigint,
-): Promise<void> {
+): Promise<bigint> {
   // Without the readings of the week before, the other times have to serve.
   const week = await runsAtSameHours(search, owner, gap);
   const others = runs.filter((run) => overlapsOf([run], [gap]).length === 0);
@@ -105,8 +111,9 @@ async function proposeRest(
     usualAdvance({ roles, runs: week }, at, gap) ?? usualAdvance({ roles, runs: others }, at, gap);
 
   // A replaced meter adds what its successor has counted before the report, so the advance is rarely 0.
-  if (usual === null || 2n * countedWh >= usual) return;
+  if (usual === null || 2n * countedWh >= usual) return 0n;
   const isSale = countersOf(roles)[at]?.sign === -1n;
   const wh = isSale ? countedWh - usual : usual - countedWh;
   await proposeEnergy(search, owner, "missing-counter", { ...gap, wh }, isSale);
+  return usual - countedWh;
 }

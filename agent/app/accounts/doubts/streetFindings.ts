@@ -26,6 +26,7 @@ import {
 import { findLimitedEnergy } from "./limitedEnergy.ts";
 import { findMiscountedEnergy, readReports } from "./miscountedEnergy.ts";
 import { findMissingCounters } from "./missingCounters.ts";
+import { findOwnUse } from "./ownUse.ts";
 import { findUnsettledGaps, unsettledGaps } from "./unsettledGaps.ts";
 
 export async function streetFindings(
@@ -77,7 +78,10 @@ async function findInBlocks(
 
     const lates = scan.catchUps.filter(({ member }) => one.owner.keys.has(member));
     const rolesBefore = async (at: number) => rolesIn(ledger, one.owner, [await openingState(ledger, at)]);
-    await findMissingCounters(search, one, lates, rolesBefore);
+    const lost = await findMissingCounters(search, one, lates, rolesBefore);
+
+    const unread = scan.unread.filter(({ member }) => one.owner.keys.has(member));
+    await findOwnUse(search, one.owner, [...unread, ...lost]);
   }
   await findEnergyBetweenHouseholds(street, search, scan);
 }

@@ -6,13 +6,14 @@
 
 import { totalOf } from "../../../base/totalOf.ts";
 import type { Block } from "../../../core/ledger/blocks/block.ts";
+import { intervalsInDay } from "../../../core/ledger/final/lateEnergy.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import type { MeterRole } from "../../../core/membership/meterRoles.ts";
+import { NOT_READ } from "../../../core/metering/energy.ts";
 import { latePeriodOf } from "../../../core/site/tenancy.ts";
-import { DAY_MS } from "../../../core/units.ts";
 import { lateEntriesIn } from "../lateEntries.ts";
 import type { Run } from "../site/tally.ts";
-import { overlapsOf, type Span } from "./findings.ts";
+import { isWithin, overlapsOf, type Span } from "./findings.ts";
 import { blocksIn, type LedgerSearch, type Owner } from "./ledgerSearch.ts";
 
 /** Settled times, with the registers of meters that have these roles. */
@@ -55,24 +56,57 @@ export function runsIn(block: Block): readonly { readonly member: MemberId; read
   return [...late, ...timely].filter(({ run }) => run.start.length > 0);
 }
 
-/** Reads an owner's runs of the week before a time, at the same hours of the day, as far as this gateway has the blocks. */
+/** Reads an owner's runs of the week before a time, at the same hours of the day. */
 export async function runsAtSameHours(
   search: LedgerSearch,
   { keys }: Pick<Owner, "keys">,
-  { from, to }: Span,
+  span: Span,
 ): Promise<readonly Run[]> {
+  const runs: Run[] = [];
+  for await (const { block, time } of blocksAtSameHours(search, span))
+    for (const { member, run } of runsIn(block))
+      if (keys.has(member) && run.from < time.to && time.from < run.to) runs.push(run);
+  return runs;
+}
+
+/** Returns an owner's mean generation at the time of day of each interval of a span, in the week before it. */
+export async function usualGeneration(
+  search: LedgerSearch,
+  { keys }: Owner,
+  span: Span,
+): Promise<(interval: number) => bigint> {
+  const day = intervalsInDay(search.source.genesis.intervalMs);
+  const sums = new Map<number, { readonly wh: bigint; readonly days: bigint }>();
+
+  for await (const { block, time } of blocksAtSameHours(search, span)) {
+    const { late, intervals } = block.body;
+    const signed = [...late.map((one) => one.signed), ...intervals.flatMap(({ readings }) => readings)];
+    for (const { member, interval, content } of signed.map(({ reading }) => reading)) {
+      if (!keys.has(member) || !isWithin(time, interval) || content.kind !== "measured") continue;
+      // The energy of an unread generator belongs to other intervals.
+      if (content.meters.some(({ resolutionMilliWh }) => resolutionMilliWh === NOT_READ)) continue;
+
+      const { wh = 0n, days = 0n } = sums.get(interval % day) ?? {};
+      sums.set(interval % day, { wh: wh + content.generated, days: days + 1n });
+    }
+  }
+
+  return (interval) => {
+    const { wh = 0n, days = 1n } = sums.get(interval % day) ?? {};
+    return wh / days;
+  };
+}
+
+/** Yields the blocks of the same hours in the week before a span, as far as this gateway has them. */
+async function* blocksAtSameHours(search: LedgerSearch, { from, to }: Span) {
   const { base, head } = search.ledger;
-  const day = Math.ceil(DAY_MS / search.source.genesis.intervalMs);
+  const day = intervalsInDay(search.source.genesis.intervalMs);
   const starts = Array.from({ length: USUAL_DAYS }, (_, at) => from - (at + 1) * day);
   const hours = starts.map((start) => ({ from: start, to: start + Math.min(to - from, day) }));
 
-  const runs: Run[] = [];
   // The block after a time can have its late readings.
   for (const time of overlapsOf(hours, [{ from: base.nextInterval, to: head.nextInterval }]))
-    for await (const block of blocksIn(search, { ...time, to: time.to + 1 }))
-      for (const { member, run } of runsIn(block))
-        if (keys.has(member) && run.from < time.to && time.from < run.to) runs.push(run);
-  return runs;
+    for await (const block of blocksIn(search, { ...time, to: time.to + 1 })) yield { block, time };
 }
 
 /** Returns a counter's mean advance in a time of this length, or null if no run shows it. */

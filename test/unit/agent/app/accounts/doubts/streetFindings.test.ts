@@ -414,6 +414,40 @@ for (const [what, doubts, roles, ...late] of [
     assert.equal((await run(10, 11)).doubts, []);
   });
 
+/** Returns a street in which oak buys 10 kWh on each of the days 4 to 7, and its generator has these arrears on day 8. */
+function withArrears(wh) {
+  const arrears = sinceDay4({ correction: correction(OAK, 0n, wh) }).correction;
+  return { blocks: [{}, {}, {}, USUAL, USUAL, USUAL, USUAL, { adjustments: [arrears] }] };
+}
+
+withStreet(
+  "own use waits without a proposal if no week shows the generation, unless less than a euro can be lost",
+  withArrears(100_000n),
+  async ({ run, decide }) => {
+    assert.equal((await run(1, 9, {}, withArrears(4_000n))).doubts, []);
+    assert.equal((await run(1, 9)).doubts, ["0001 own-use null 0"]);
+
+    await decide(1, 9, -5_000_000n);
+    assert.is((await run(1, 9)).totals[0], "1: 0001 -300");
+  },
+);
+
+const FORGOTTEN = [NEVER_READ_KWH, NEVER_READ_KWH];
+const LOST_GENERATION = withMeters(
+  SOLAR,
+  read(1, 4, [100, 130], [500, 575]),
+  read(8, 9, [170, 180], FORGOTTEN),
+  read(4, 8, [130, 170], FORGOTTEN),
+);
+
+withStreet(
+  "the purchases of a time whose generation is missing are doubted too",
+  { ...LOST_GENERATION, blocks: LOST_GENERATION.blocks.with(5, USUAL) },
+  async ({ run }) => {
+    assert.equal((await run(1, 10)).doubts, ["0001 missing-counter 100000 -800", "0001 own-use null 0"]);
+  },
+);
+
 for (const [what, endKwh, report, proposed] of [
   ["has lost the energy of its standstill", 131, {}, ["0001 missing-counter 39000 1248"]],
   ["has caught up", 165, {}, []],

@@ -1,0 +1,184 @@
+/**
+ * Finds the energy that a home without a grid meter took from its own generator while that was not read. The ledger has
+ * charged it as a purchase, and the generation is paid afterwards as if all of it had been fed in.
+ *
+ * @source docs/reference/doubts.md, "Estimates"
+ */
+
+import { totalOf } from "../../../base/totalOf.ts";
+import { least } from "../../../core/integers.ts";
+import { finalLines } from "../../../core/ledger/reports/difference.ts";
+import type { LineKind } from "../../../core/ledger/reports/statementLine.ts";
+import { DAY_MS, HOUR_MS } from "../../../core/units.ts";
+import type { Part } from "../bills/runParts.ts";
+import type { LateEntry } from "../lateEntries.ts";
+import { chargedFor } from "./doubtfulPrices.ts";
+import { addFinding, isWithin, merged, overlapsOf, type Span, UNKNOWN_SIZE } from "./findings.ts";
+import {
+  blocksIn,
+  chargeFor,
+  inCurrencyOf,
+  isPaidToOwnSupplier,
+  type LedgerSearch,
+  meterNames,
+  type Owner,
+  supplierCharge,
+  unstatedTimes,
+} from "./ledgerSearch.ts";
+import { causeOf } from "./miscountedEnergy.ts";
+import { byEarlierAmounts } from "./proposedEnergy.ts";
+import { usualGeneration } from "./usualEnergy.ts";
+
+const CAUSE = "own-use";
+const PURCHASES: readonly LineKind[] = ["bought", "supplier-bought", "imbalance"];
+
+/** An inverter that sleeps at night misses only its last and first minutes, which stay below both of these limits. */
+const SLEEP_WH = 3_000n;
+const SLEEP_MEAN_W = 250;
+
+/** Energy that was generated at unknown times within a span. */
+export type UnreadGeneration = Span & {
+  readonly wh: bigint;
+  /** The start of a gap at the span's end, whose own use the final settlement has estimated. */
+  readonly nettedFrom?: number;
+  /** What the ledger has paid for a kWh. Without it, another doubt proposes the feed-in price. */
+  readonly price?: bigint;
+};
+
+/** Energy in one interval, and what the bills charge for it. */
+type Charged = { readonly wh: bigint; readonly amount: bigint };
+type ByInterval = Map<number, Charged>;
+
+/** Returns the generation of a late entry if a generator was unread before the entry's last interval or its gap. */
+export function unreadGenerationOf({ correction, outage }: LateEntry): readonly UnreadGeneration[] {
+  const { basis, generated, prices, policyVersion } = correction;
+  const isGap = outage.start.length > 0 && outage.to - outage.from > 1;
+  if (basis === undefined || basis.since >= (isGap ? outage.from : outage.to - 1)) return [];
+
+  const known = {
+    ...(isGap && { nettedFrom: outage.from }),
+    ...(policyVersion !== null && { price: prices.generated }),
+  };
+  return [{ from: basis.since, to: outage.to, wh: isGap ? generated : generated - basis.met, ...known }];
+}
+
+export async function findOwnUse(
+  search: LedgerSearch,
+  owner: Owner,
+  generations: readonly UnreadGeneration[],
+): Promise<void> {
+  const unread = generations.filter((one) => !isSleep(search, one));
+
+  // Several generators can be unread at the same time, and together they replace each purchase only once.
+  for (const whole of merged(unread)) {
+    const unstated = await unstatedTimes(search, owner, CAUSE, whole, meterNames(owner));
+    if (unstated.length === 0) continue;
+
+    const purchases = await purchasesIn(search, owner, whole);
+    const own = unread.filter(({ from }) => isWithin(whole, from));
+    const generatedWh = totalOf(own, ({ wh }) => wh);
+    const generated = isMiscounted(search, owner, whole) ? null : await spread(search, owner, own);
+
+    for (const { part, meter, ...open } of unstated)
+      for (const { time, figures } of await byEarlierAmounts(search, part, open)) {
+        const bought = [...purchases].filter(([at, { wh }]) => isWithin(time, at) && wh > 0n);
+        const boughtWh = totalOf(bought, ([, { wh }]) => wh);
+        const found =
+          generated === null || "stake" in figures
+            ? withoutEstimate(search, part, time, least(boughtWh, generatedWh))
+            : reversals(search, part, bought, generated);
+
+        for (const one of boughtWh > 0n ? found : [])
+          addFinding(search.findings, part, { ...time, ...one, cause: CAUSE, times: [{ ...time, meter }] });
+      }
+  }
+}
+
+function isSleep({ source }: LedgerSearch, { from, to, wh }: UnreadGeneration): boolean {
+  return wh < SLEEP_WH && wh < (SLEEP_MEAN_W * (to - from) * source.genesis.intervalMs) / HOUR_MS;
+}
+
+/** The doubt about a wrong counter changes the same purchases or the same generation. */
+function isMiscounted({ reported }: LedgerSearch, { keys }: Owner, time: Span): boolean {
+  const wrong = (reported.get(keys) ?? []).filter((one) => causeOf(one) !== "uncounted");
+  const spans = wrong.map(({ from, to }) => ({ from, to: to ?? Infinity }));
+  return overlapsOf([time], spans).length > 0;
+}
+
+/** Returns an owner's purchases after the final settlement. A home's own supplier has not charged its own use. */
+async function purchasesIn(search: LedgerSearch, { keys }: Owner, time: Span): Promise<ByInterval> {
+  const purchases: ByInterval = new Map();
+  // The block after a time can have its late readings.
+  for await (const block of blocksIn(search, { ...time, to: time.to + 1 }))
+    for (const line of finalLines(block, keys)) {
+      const { kind, interval, received } = line;
+      if (PURCHASES.includes(kind) && isWithin(time, interval) && !isPaidToOwnSupplier(search, interval))
+        add(purchases, interval, { wh: received, amount: chargedFor(search, line) });
+    }
+  return purchases;
+}
+
+/** Divides generation among its intervals like that of the week before. Returns null if that week shows none. */
+async function spread(
+  search: LedgerSearch,
+  owner: Owner,
+  generations: readonly UnreadGeneration[],
+): Promise<ByInterval | null> {
+  const generated: ByInterval = new Map();
+  for (const { from, to, wh, nettedFrom = to, price } of generations) {
+    const lengthMs = (to - from) * search.source.genesis.intervalMs;
+    const usualAt = lengthMs > HOUR_MS ? await usualGeneration(search, owner, { from, to }) : () => 1n;
+    const intervals = Array.from({ length: to - from }, (_, at) => from + at);
+    const usualWh = totalOf(intervals, usualAt);
+
+    // Hours in which the generator is never read are its nightly sleep.
+    if (usualWh === 0n && (nettedFrom - from) * search.source.genesis.intervalMs >= DAY_MS) return null;
+
+    for (const at of intervals.filter((one) => one < nettedFrom && usualAt(one) > 0n)) {
+      const share = (wh * usualAt(at)) / usualWh;
+      const amount =
+        price === undefined
+          ? supplierCharge(search, { from: at, to: at + 1 }, share, true)
+          : chargeFor(share, price, true);
+      add(generated, at, { wh: share, amount: amount ?? 0n });
+    }
+  }
+  return generated;
+}
+
+/** Takes back the purchase and the sale of the own use. They are two doubts, because their tax rates can differ. */
+function reversals(
+  search: LedgerSearch,
+  part: Part,
+  purchases: readonly (readonly [number, Charged])[],
+  generated: ByInterval,
+) {
+  const used = purchases.flatMap(([at, bought]) => {
+    const sold = generated.get(at);
+    return sold?.wh ? { at, bought, sold, wh: least(bought.wh, sold.wh) } : [];
+  });
+
+  const sides = (["bought", "sold"] as const).map((side) => ({
+    isSale: side === "sold",
+    wh: totalOf(used, ({ wh }) => wh),
+    proposed: totalOf(used, ({ at, wh, [side]: whole }) =>
+      inCurrencyOf(search, part, (-whole.amount * wh) / whole.wh, at),
+    ),
+  }));
+
+  // The home has lost only the difference, so that decides whether both wait.
+  const stake = totalOf(sides, ({ proposed }) => proposed);
+  return sides.filter(({ proposed }) => proposed !== 0n).map((side) => ({ ...side, stake }));
+}
+
+/** Proposes no change. The stake is what the home has lost if it has used as much of the energy as it can have. */
+function withoutEstimate(search: LedgerSearch, part: Part, time: Span, mostWh: bigint) {
+  const bought = supplierCharge(search, time, mostWh, false, part);
+  const sold = supplierCharge(search, time, mostWh, true, part);
+  return [{ ...UNKNOWN_SIZE, stake: bought === null || sold === null ? null : -bought - sold }];
+}
+
+function add(sums: ByInterval, interval: number, { wh, amount }: Charged): void {
+  const sum = sums.get(interval) ?? { wh: 0n, amount: 0n };
+  sums.set(interval, { wh: sum.wh + wh, amount: sum.amount + amount });
+}
