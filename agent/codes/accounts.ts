@@ -31,7 +31,7 @@ export const ACCOUNTS = {
   BOOK_RANGE: { what: "the amount is zero or too large for an account, or both accounts are the same", next: "post a different amount, between two different accounts" },
   CASHIER_NOT_PAYMENT: { what: "the cashier's key can only post payments from tenants", next: "ask the GridAdmin to post it" },
   CASHIER_OVER_DAILY: { what: "the amount exceeds the cashier's daily limit", next: "post it tomorrow, or ask the GridAdmin to post it" },
-  MOVE_REGISTER: { exit: 65, what: "this meter reading cannot be used to split the outage between the two tenants", next: "check the reading, which is in kWh; without a reading, the house account pays for the energy used during the outage" },
+  MOVE_REGISTER: { exit: 65, what: "this meter reading cannot be used to split the outage between the two tenants", next: "check the reading, which is in kWh; without a reading, the bills propose to divide the outage by time" },
   HISTORY_NOT_UNDONE: { exit: 65, what: "this change of the accounts cannot be undone", next: "list the changes with `edso books history`" },
   SEPA_BUSY: { exit: 75, what: "another SEPA file was created at the same time, so this one was not", next: "check the files with `edso sepa files`, and run the command again" },
   SEPA_FILE_UNKNOWN: { exit: 66, what: "there is no such SEPA file, or it has no order for that account", next: "list the files with `edso sepa files`" },

@@ -24,6 +24,8 @@ export const DOUBT_CAUSES = [
   "after-community",
   "awaited-readings",
   "metering-difference",
+  "outage-price",
+  "move-in-outage",
   "moved",
   "no-prices",
   "no-market-prices",

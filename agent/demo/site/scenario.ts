@@ -48,7 +48,7 @@ export type Scenario = {
 
 const MOVES = 10;
 /** The indexes of the moves that demonstrate special cases. */
-const ODD_MOVE = { toldLate: [2, 7], afterVacancy: 4, readByEye: 5, unread: 8 } as const;
+const ODD_MOVE = { toldLate: [2, 7], afterVacancy: 4, readByEye: 5 } as const;
 const MONTH_DAYS = 30.5;
 /** A tenant's monthly advance payment and the supplier's daily standing charge, in micro-euros. */
 const ADVANCE = 60_000_000n;
@@ -100,18 +100,11 @@ function moveEvents(scenario: Scenario, index: number, day: number): readonly Sc
       [later, () => movesIn(later)],
     ];
   const hasSpareDays = day > 1 && day + 1 < days;
-  if (!hasSpareDays || (index !== ODD_MOVE.readByEye && index !== ODD_MOVE.unread))
-    return [[day, () => movesIn(day)]];
+  if (!hasSpareDays || index !== ODD_MOVE.readByEye) return [[day, () => movesIn(day)]];
   const shown = () => wh(meterOf(scenario, name).shownAt(scenario.startOf(day)).importWh);
   return [
     [day - 1, () => silence(scenario, name, day + 1)],
-    [
-      day,
-      () =>
-        index === ODD_MOVE.unread
-          ? movesIn(day, " without a meter reading")
-          : movesIn(day, " with a manual meter reading", shown()),
-    ],
+    [day, () => movesIn(day, " with a manual meter reading", shown())],
   ];
 }
 

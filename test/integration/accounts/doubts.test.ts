@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
+import { DEMO_PRICES } from "../../../agent/demo/site/createHouse.ts";
+import { meterOf } from "../../../agent/demo/site/scenario.ts";
 import { houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
 import { type BilledStreet, HOUR_MS, hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { withTreasurer } from "../../support/accounts/billedTreasurer.ts";
@@ -268,5 +270,35 @@ test("a site's bill waits for a wrong meter, and the ledger's balance follows th
     assert.equal([decided?.standing, decided?.bill.figures.totalCents], ["issued", usual.totalCents + 250]);
     assert.ok(balance(2) <= before - 2_500_000n);
   }));
+
+test("after an outage of a site's gateway, the proposal restores what a flat would have paid", () =>
+  withBilledHouse(
+    async ({ past, until, ok }) => {
+      const from = houseInterval("2025-02-01", HOUR_MS);
+      const to = houseInterval("2025-02-03", HOUR_MS);
+      await until("2025-02-01");
+      for (const meter of past.modules.meters) meter.silentUntil = to;
+      await until("2025-02-03 16:00");
+      const { doubts = [] } = JSON.parse(await ok("bill 1 --draft --json --from 2025-02-01 --to 2025-02-03"));
+
+      // In each hour, the flat gets the same share from the supplier as the whole building.
+      const usedIn = (meter, hour) => Number(meter.shownAt(hour + 1).importWh - meter.shownAt(hour).importWh);
+      const [main, , ...consumers] = past.modules.meters;
+      let suppliedWh = 0;
+      for (let hour = from; hour < to; hour += 1) {
+        const all = consumers.reduce((sum, meter) => sum + usedIn(meter, hour), 0);
+        suppliedWh += usedIn(meterOf({ past }, "flat-1"), hour) * Math.min(1, usedIn(main, hour) / all);
+      }
+      const trueCents = (suppliedWh * Number(DEMO_PRICES.supplierSells - DEMO_PRICES.trade)) / 1e7;
+      assert.equal(
+        doubts.map(({ cause }) => cause),
+        ["outage-price"],
+      );
+
+      // The hours of a flat's late energy are not known, so it gets the building's mean share.
+      assert.ok(Math.abs(doubts[0].proposedCents / trueCents - 1) < 0.1, `${trueCents}`);
+    },
+    { firstDay: "2025-01-31", intervalMs: HOUR_MS },
+  ));
 
 test.run();

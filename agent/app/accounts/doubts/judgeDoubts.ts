@@ -77,6 +77,9 @@ function bySize({ settings }: Part, { cause, stake, proposed }: Finding): Outcom
 
 /** Every replacement or restart leaves a meter unread for a while, so a small estimate for such a time is no doubt. */
 function isDoubt({ settings }: Part, { cause, stake }: Finding): boolean {
+  // Every restart of a site's gateway is a short outage, whose small amount would not be charged anyway.
+  if (cause === "outage-price" && stake !== null && stake > 0n) return !isSmall(settings, stake);
+
   const isEstimate = cause === "missing-counter" || cause === "own-use";
   return isEstimate && stake !== null ? !isSmall(settings, stake) : stake !== 0n;
 }

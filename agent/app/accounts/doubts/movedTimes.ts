@@ -16,8 +16,9 @@ import type { Part } from "../bills/runParts.ts";
 import { eventsOf, type SiteAccounts, staysIn } from "../site/siteAccounts.ts";
 import { householdOf, type StreetAccounts } from "../street/streetAccounts.ts";
 import { movesBefore, withMoves } from "../street/tenancies.ts";
-import { addFinding, type Findings } from "./findings.ts";
+import { addFinding, type Findings, overlapsOf } from "./findings.ts";
 import type { SearchedRun, SearchedSource } from "./ledgerSearch.ts";
+import { undividedShares } from "./movesInOutages.ts";
 
 /** An issued bill whose time is judged again, and the part whose new bill answers for it. */
 type Reopened = { readonly bill: Bill; readonly part: Part };
@@ -71,14 +72,28 @@ export async function firstMovedOnSite(
   const { height = Infinity } = (newest && (await issued.load(newest))?.ledger) ?? {};
 
   // The account's newest bill has dealt with all moves that were recorded before it.
-  const known = eventsOf(siteAccounts, "tenancy").filter((move) => move.height <= height);
+  const moves = eventsOf(siteAccounts, "tenancy");
+  const known = moves.filter((move) => move.height <= height);
+  if (known.length === moves.length) return Infinity;
   const before = { ...siteAccounts, tenancies: known.reduce(withTenancy, siteAccounts.opening.tenancies) };
   const stays = (site: SiteAccounts, time: Period) =>
     staysIn(site, time).filter((one) => one.account === account);
-  return (
-    entries.find((entry) => !isDeepStrictEqual(stays(before, entry), stays(siteAccounts, entry)))?.from ??
-    Infinity
+
+  // A meter reading that is entered later changes no stay, but it replaces the estimate for an outage.
+  const undivided = undividedShares(siteAccounts);
+  const divided = undividedShares(before).filter(
+    (share) => share.event.height <= height && !undivided.some((one) => isDeepStrictEqual(one, share)),
   );
+  const isChanged = (entry: Period) =>
+    !isDeepStrictEqual(stays(before, entry), stays(siteAccounts, entry)) ||
+    divided.some(
+      (share) =>
+        overlapsOf(
+          [share],
+          stays(before, entry).filter(({ point }) => point === share.event.point),
+        ).length > 0,
+    );
+  return entries.find(isChanged)?.from ?? Infinity;
 }
 
 export async function firstMovedInStreet(

@@ -49,6 +49,8 @@ import { findLimitedEnergy } from "./limitedEnergy.ts";
 import { findMiscountedEnergy, readReports } from "./miscountedEnergy.ts";
 import { findMissingCounters } from "./missingCounters.ts";
 import { firstMovedOnSite, withMovedTimes } from "./movedTimes.ts";
+import { findMovesInOutages } from "./movesInOutages.ts";
+import { findOutagePrices } from "./outagePrices.ts";
 import { findUnsettledGaps } from "./unsettledGaps.ts";
 
 type Site = Pick<OpenAccounts, "keeper" | "siteAccounts">;
@@ -57,6 +59,7 @@ type Site = Pick<OpenAccounts, "keeper" | "siteAccounts">;
 const OF_LEDGER_PRICES: readonly DoubtCause[] = [
   "metering-difference",
   "late-price",
+  "outage-price",
   "no-prices",
   "no-market-prices",
 ];
@@ -66,6 +69,7 @@ const OF_ENERGY: readonly DoubtCause[] = [
   "export-above-rating",
   "unsettled-gap",
   "missing-counter",
+  "move-in-outage",
 ];
 
 export async function siteFindings(site: Site, source: SearchedSource, run: SearchedRun): Promise<Findings> {
@@ -105,12 +109,33 @@ async function searchSite(site: Site, source: SearchedSource, run: SearchedRun):
     findMeteringDifference(search, siteAccounts, day);
     if (!day.hasLimits) await findLimitsInBlocks(search, site, day);
   }
-  await findGaps(search, siteAccounts);
+
+  // The ledger gives up a gap within 35 days of its end, so the run for an earlier period has found the older ones.
+  const since =
+    oldestOpen(asPeriod(merged(search.scopes)[0] ?? ALL_TIME).from, source.genesis.intervalMs) - 1;
+  await findGaps(search, siteAccounts, since);
+  await findMovesInOutages(withUnbilledTimes(search), siteAccounts, since);
+  await findOutagePrices(withUnbilledTimes(search), siteAccounts, since);
   await findLatePrices(search, site);
   await findMiscountedEnergy(search);
   await findMissingPrices(search);
   await findMissingMarketPrices(search);
   return search.findings;
+}
+
+/** A tenant whose meter was silent until the move may have had nothing to bill, so the next part answers for that time. */
+function withUnbilledTimes(search: LedgerSearch): LedgerSearch {
+  const { issued, since } = search.source;
+  const scopes = search.scopes.map((scope) => {
+    const { account } = scope.part;
+    const others = [
+      ...issued.current(account),
+      ...search.scopes.filter(({ part }) => part.account === account),
+    ];
+    const ends = others.flatMap(({ to }) => (to <= scope.from ? to : []));
+    return { ...scope, from: Math.min(scope.from, Math.max(since, ...ends)) };
+  });
+  return { ...search, scopes };
 }
 
 /** The summary of an earlier release lacks the limited energy, so it comes from the blocks that are left. */
@@ -149,7 +174,7 @@ function findMeteringDifference(search: LedgerSearch, { tenancies }: SiteAccount
   }
 }
 
-/** A point behind a main meter pays the house's own price, so only late energy from the supplier can have an excess. */
+/** Only late energy from the supplier has the least favourable prices, and so an excess. */
 async function findLatePrices(search: LedgerSearch, site: Site): Promise<void> {
   const { siteAccounts } = site;
   const isFromSupplier = ({ event, account }: LateShare) => event.against !== "house" && account !== HOUSE;
@@ -171,8 +196,8 @@ async function findLatePrices(search: LedgerSearch, site: Site): Promise<void> {
     }
 }
 
-async function findGaps(search: LedgerSearch, siteAccounts: SiteAccounts): Promise<void> {
-  const { points, state, genesis } = siteAccounts;
+async function findGaps(search: LedgerSearch, siteAccounts: SiteAccounts, since: number): Promise<void> {
+  const { points, state } = siteAccounts;
   const runs = new Map([...points.keys()].map((point): [MemberId, Run[]] => [point, []]));
   for (const summary of summariesIn(siteAccounts, ALL_TIME))
     for (const [point, tally] of Object.entries(summary.tallies()) as [MemberId, Tally][])
@@ -180,8 +205,6 @@ async function findGaps(search: LedgerSearch, siteAccounts: SiteAccounts): Promi
   const lates = eventsOf(siteAccounts, "late").filter(({ start }) => start.length > 0);
   for (const late of lates) runs.get(late.point)?.push(late);
 
-  // The ledger gives up a gap within 35 days of its end, so the run for an earlier period has found the older ones.
-  const since = oldestOpen(asPeriod(merged(search.scopes)[0] ?? ALL_TIME).from, genesis.intervalMs) - 1;
   for (const [point, own] of runs) {
     const owner = ownerOf(search, point);
     const roles = points.get(point)?.meters.map(({ role }) => role) ?? [];

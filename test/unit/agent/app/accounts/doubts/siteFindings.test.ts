@@ -16,6 +16,7 @@ import {
 import { settingsOf } from "../../../../../support/accounts/inventedBooks.ts";
 import { writeIn } from "../../../../../support/accounts/inventedCommunity.ts";
 import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
+import { testPolicy } from "../../../../../support/ledger/testPolicy.ts";
 
 /** A flat counts 100 kWh, and buys them and its share of the metering difference at 0.30. */
 const flat = (shareWh, runs) => ({
@@ -57,6 +58,7 @@ async function doubtsOf(used, more) {
 }
 
 const newBills = ({ bills }) => bills.flatMap(({ standing, bill }) => (standing === "new" ? bill : []));
+const dueOf = (bills) => Object.fromEntries(bills.map(({ account, figures }) => [account, figures.dueCents]));
 
 test("the shares of a day's metering difference are doubted above a tenth, in both directions", async () => {
   const both = (shareWh) => ({ "flat-1": flat(shareWh), "flat-2": flat(shareWh) });
@@ -160,10 +162,7 @@ for (const [name, moves, late, dueCents] of [
       assert.equal(waiting, [`0001 moved null ${-issued[0].doubts[0].cents}`]);
 
       const added = newBills(await planOf(DOUBTFUL, { ...later, order, always: ACCEPTED }));
-      assert.equal(
-        Object.fromEntries(added.map(({ account, figures }) => [account, figures.dueCents])),
-        dueCents,
-      );
+      assert.equal(dueOf(added), dueCents);
 
       // The move is judged once.
       const next = { ...later, issued: [...issued, ...added], order: { period: days(5) } };
@@ -187,6 +186,146 @@ for (const corrects of [false, true])
       taxes.reduce((sum, { taxCents }) => sum + taxCents, 0),
       0,
     );
+  });
+
+/** The plant's energy costs 0.20, and the supplier's 0.30. */
+const POLICY = testPolicy(at(1), { carbon: { grams: [], rate: 0n } });
+const HEAD = { height: 10, nextInterval: at(9), members: new Map(), policies: [{ policy: POLICY }] };
+const PRICED = { ledger: { base: HEAD, head: HEAD } };
+
+/** Returns the registers of a point that has counted some kWh on some days. */
+const counted = (time, ...kwh) => ({
+  ...time,
+  start: kwh.map(() => 0n),
+  end: kwh.map((one) => BigInt(one * 1_000)),
+});
+
+/** Returns a point's catch-up reading. `netKwh` is what the ledger has settled with it, at 0.20. */
+function catchUp(name, run, netKwh, more = {}) {
+  const against = name === "main" ? "supplier" : "house";
+  const point = meteringPointIdOf(name);
+  return lateEnergy(1, netKwh * 1_000, netKwh * 20, { point, against, ...run, ...more });
+}
+
+/** The flats use 300 and 100 kWh. The plant makes 150 kWh, of which 50 are fed in, so the supplier delivers 300. */
+function outageOf(time, scale = 1) {
+  const kwh = (...all) => counted(time, ...all.map((one) => one * scale));
+  return {
+    main: catchUp("main", kwh(300, 50), 250 * scale, { sold: sum(-50_000 * scale) }),
+    roof: catchUp("roof", kwh(150), -150 * scale, { sold: sum(-150_000 * scale) }),
+    first: catchUp("flat-1", kwh(300), 300 * scale),
+    second: catchUp("flat-2", kwh(100), 100 * scale),
+  };
+}
+
+const TWO_DAYS = days(1, 2);
+const OUTAGE = outageOf(TWO_DAYS);
+const UNDERCHARGED = ["0001 outage-price 225000 2250", "0002 outage-price 75000 750"];
+
+test("after an outage, the tenants pay the supplier's price for the supplier's energy", async () => {
+  const doubts = (events, more) => doubtsOf([{}, {}], { events, keeper: PRICED, ...more });
+  const { main, roof, first, second } = OUTAGE;
+  assert.equal(await doubts([main, roof, first, second]), UNDERCHARGED);
+
+  // A catch-up reading that is still missing changes no share, but nothing is known without the main meter's.
+  assert.equal(await doubts([main, first, second]), UNDERCHARGED);
+  assert.equal(await doubts([main, roof, first]), UNDERCHARGED.slice(0, 1));
+  assert.equal(await doubts([roof, first, second]), []);
+
+  const settings = { basis: "registers", price: "0.45" };
+  assert.equal(await doubts([main, roof, first, second], { settings }), []);
+  assert.equal(await doubts([main, first, second], { state: { members: new Map() } }), []);
+});
+
+test("a restart leaves no doubt on a site's bills", async () => {
+  const events = Object.values(outageOf({ from: at(1, 3), to: at(1, 4) }, 0.01));
+  const plan = await planOf([{}], { events, keeper: PRICED });
+  assert.equal([plan.doubts, newBills(plan).map(({ doubts }) => doubts)], [[], [undefined, undefined]]);
+});
+
+test("flats that were read get back the energy of a plant that was silent with the main meter", async () => {
+  const bought = (kwh) => ({ supplier: sum(kwh * 1_000, kwh * 30), runs: [counted(days(1), kwh)] });
+  const used = [{ "flat-1": bought(300), "flat-2": bought(100) }];
+  const { main, roof } = outageOf(days(1));
+  const rest = { ...main, wh: main.wh - 400_000n };
+  assert.equal(await doubtsOf(used, { events: [rest, roof], keeper: PRICED }), [
+    "0001 outage-price 75000 -750",
+    "0002 outage-price 25000 -250",
+  ]);
+  assert.equal(await doubtsOf(used, { events: [rest], keeper: PRICED }), []);
+});
+
+test("a flat's outage is judged by the main meter that was read, unless the plant was read too", async () => {
+  const read = (...kwh) => ({ runs: [counted(days(1), ...kwh)] });
+  const { roof, first } = outageOf(days(1));
+  const used = { main: read(300, 50), "flat-2": read(100) };
+  assert.equal(await doubtsOf([used], { events: [roof, first], keeper: PRICED }), UNDERCHARGED.slice(0, 1));
+  assert.equal(await doubtsOf([{ ...used, roof: read(150) }], { events: [first], keeper: PRICED }), []);
+});
+
+test("an outage is proposed once, also if the main meter returns after its time was billed", async () => {
+  const { main, ...others } = OUTAGE;
+  const used = [{}, {}, {}, {}];
+  const bills = async (period, events, issued) =>
+    newBills(
+      await planOf(used, { events, issued, keeper: PRICED, always: ["outage-price"], order: { period } }),
+    );
+  const decided = (added) => added.map(({ doubts = [] }) => doubts.map(({ cents }) => cents));
+
+  const first = await bills(TWO_DAYS, Object.values(others), []);
+  const second = await bills(days(3), Object.values(OUTAGE), first);
+  const third = await bills(days(4), Object.values(OUTAGE), [...first, ...second]);
+  assert.equal([first, second].map(decided), [
+    [[], []],
+    [[2_250], [750]],
+  ]);
+  assert.equal(third, []);
+});
+
+/** Flat 1 uses 400 kWh at 0.20 in four silent days. Its tenant changes after three of them. */
+const MOVE = move("flat-1", "0002", at(4));
+const MOVED = {
+  moves: [move("flat-1", "0001", 0), MOVE],
+  events: [catchUp("flat-1", counted(days(1, 4), 400), 400)],
+};
+const FIVE_DAYS = [{}, {}, {}, {}, {}];
+
+test("an outage with a move and without a meter reading is divided by the time of the tenancies", async () => {
+  const used = FIVE_DAYS.slice(1);
+  assert.equal(await doubtsOf(used, MOVED), [
+    "0001 move-in-outage 300000 6000",
+    "0002 move-in-outage 100000 2000",
+  ]);
+  assert.equal(await doubtsOf(used, { ...MOVED, settings: { basis: "registers", price: "0.45" } }), [
+    "0001 move-in-outage 300000 13500",
+    "0002 move-in-outage 100000 4500",
+  ]);
+
+  const withMove = (more) => doubtsOf(used, { ...MOVED, moves: [MOVED.moves[0], { ...MOVE, ...more }] });
+  assert.equal(await withMove({ account: "house" }), ["0001 move-in-outage 300000 6000"]);
+  assert.equal(await withMove({ register: 350_000n }), []);
+});
+
+for (const [name, used, dueCents] of [
+  ["has had the last bill", { "flat-1": { standing: sum(0, 100) } }, 6_100],
+  ["had nothing to bill", {}, 6_000],
+])
+  test(`a former tenant who ${name} before the catch-up reading still pays for the outage`, async () => {
+    const issued = newBills(await planOf([used, {}, {}], { moves: MOVED.moves }));
+    const later = { ...MOVED, issued, always: ["move-in-outage"], order: { period: days(4, 5) } };
+    const added = newBills(await planOf([used, ...FIVE_DAYS.slice(1)], later));
+    assert.equal(dueOf(added), { "0001": dueCents, "0002": 2_000 });
+  });
+
+for (const corrects of [false, true])
+  test(`a meter reading that is entered later replaces the estimate, ${corrects ? "with" : "without"} a correction`, async () => {
+    const always = ["move-in-outage", "moved"];
+    const issued = newBills(await planOf(FIVE_DAYS, { ...MOVED, always, order: { period: days(1, 4) } }));
+    const events = [...MOVED.events, { ...MOVE, register: 350_000n, height: 11, sequence: 1 }];
+    const order = { period: corrects ? days(1, 5) : days(5), corrects };
+    const later = { ...MOVED, events, issued, always, order, state: { height: 12 } };
+    assert.equal(dueOf(issued), { "0001": 6_000, "0002": 2_000 });
+    assert.equal(dueOf(newBills(await planOf(FIVE_DAYS, later))), { "0001": 7_000, "0002": 1_000 });
   });
 
 test.run();
