@@ -29,7 +29,7 @@ export type BlockScan = {
   last: Pick<LedgerState, "height" | "nextInterval">;
   readonly byKey: ReadonlyMap<MemberId, SettledRuns>;
   readonly limited: LimitedEnergy[];
-  readonly catchUps: (CatchUp & { readonly member: MemberId })[];
+  readonly catchUps: (CatchUp & { readonly member: MemberId; readonly booked: number })[];
   readonly unread: (UnreadGeneration & { readonly member: MemberId })[];
   /** The late energy of more than 35 days. */
   readonly longGaps: LateEntry[];
@@ -55,8 +55,10 @@ export function addToScan(scan: BlockScan, block: FinalBlock, intervalMs: number
   for (const entry of lateEntriesIn(block)) {
     const { correction, outage } = entry;
     const late = { ...outage, member: correction.member, since: correction.basis?.since };
-    if (late.start.length > 0) scan.catchUps.push(late);
-    scan.unread.push(...unreadGenerationOf(entry).map((one) => ({ ...one, member: correction.member })));
+    if (late.start.length > 0) scan.catchUps.push({ ...late, booked: entry.booked });
+    scan.unread.push(
+      ...unreadGenerationOf(entry, block).map((one) => ({ ...one, member: correction.member })),
+    );
     if (outage.from < oldestOpen(outage.to, intervalMs)) scan.longGaps.push(entry);
   }
   scan.unchecked.push(...(block.final?.unchecked ?? []).map((span) => ({ ...span, booked })));

@@ -128,6 +128,13 @@ export function causeOf({ cause, factorPpm }: MismatchPeriod): Finding["cause"] 
   return cause === "scale" && factorPpm === 0 ? "uncounted" : cause;
 }
 
+/** Returns true if a counter of an owner was reported to have counted wrong energy within a time. */
+export function isMiscounted({ reported }: LedgerSearch, { keys }: Pick<Owner, "keys">, time: Span): boolean {
+  return (reported.get(keys) ?? []).some(
+    (one) => causeOf(one) !== "uncounted" && one.from < time.to && time.from < (one.to ?? Infinity),
+  );
+}
+
 /** Returns true if a period concerns only export, false if only import, and undefined if both. */
 export function directionOf({ cause, role }: MismatchPeriod): boolean | undefined {
   return cause === "scale" && role !== "grid" ? role === "generation" : undefined;

@@ -7,13 +7,14 @@
 
 import { totalOf } from "../../../base/totalOf.ts";
 import { least } from "../../../core/integers.ts";
-import { finalLines } from "../../../core/ledger/reports/difference.ts";
+import { type FinalBlock, finalLines } from "../../../core/ledger/reports/difference.ts";
 import type { LineKind } from "../../../core/ledger/reports/statementLine.ts";
+import type { MemberId } from "../../../core/membership/address.ts";
 import { DAY_MS, HOUR_MS } from "../../../core/units.ts";
 import type { Part } from "../bills/runParts.ts";
 import type { LateEntry } from "../lateEntries.ts";
 import { chargedFor } from "./doubtfulPrices.ts";
-import { addFinding, isWithin, merged, overlapsOf, type Span, UNKNOWN_SIZE } from "./findings.ts";
+import { addFinding, isWithin, merged, type Span, UNKNOWN_SIZE } from "./findings.ts";
 import {
   blocksIn,
   chargeFor,
@@ -25,12 +26,13 @@ import {
   supplierCharge,
   unstatedTimes,
 } from "./ledgerSearch.ts";
-import { causeOf } from "./miscountedEnergy.ts";
+import { isMiscounted } from "./miscountedEnergy.ts";
 import { byEarlierAmounts } from "./proposedEnergy.ts";
 import { usualGeneration } from "./usualEnergy.ts";
 
 const CAUSE = "own-use";
 const PURCHASES: readonly LineKind[] = ["bought", "supplier-bought", "imbalance"];
+const WH_PER_KWH = 1_000n;
 
 /** An inverter that sleeps at night misses only its last and first minutes, which stay below both of these limits. */
 const SLEEP_WH = 3_000n;
@@ -41,31 +43,37 @@ export type UnreadGeneration = Span & {
   readonly wh: bigint;
   /** The start of a gap at the span's end, whose own use the final settlement has estimated. */
   readonly nettedFrom?: number;
-  /** What the ledger has paid for a kWh. Without it, another doubt proposes the feed-in price. */
+  /** What the bills pay for a kWh. Without it, another doubt proposes the feed-in price. */
   readonly price?: bigint;
 };
+
+type LateReading = Span & { readonly booked: number };
 
 /** Energy in one interval, and what the bills charge for it. */
 type Charged = { readonly wh: bigint; readonly amount: bigint };
 type ByInterval = Map<number, Charged>;
 
 /** Returns the generation of a late entry if a generator was unread before the entry's last interval or its gap. */
-export function unreadGenerationOf({ correction, outage }: LateEntry): readonly UnreadGeneration[] {
-  const { basis, generated, prices, policyVersion } = correction;
+export function unreadGenerationOf(
+  { correction, outage }: LateEntry,
+  block: FinalBlock,
+): readonly UnreadGeneration[] {
+  const { member, basis, generated, prices, policyVersion } = correction;
   const isGap = outage.start.length > 0 && outage.to - outage.from > 1;
   if (basis === undefined || basis.since >= (isGap ? outage.from : outage.to - 1)) return [];
 
-  const known = {
-    ...(isGap && { nettedFrom: outage.from }),
-    ...(policyVersion !== null && { price: prices.generated }),
-  };
-  return [{ from: basis.since, to: outage.to, wh: isGap ? generated : generated - basis.met, ...known }];
+  const time = { from: basis.since, to: outage.to };
+  const price = finalPrice(block, member, time) ?? (policyVersion === null ? null : prices.generated);
+  const known = { ...(isGap && { nettedFrom: outage.from }), ...(price !== null && { price }) };
+  return [{ ...time, wh: isGap ? generated : generated - basis.met, ...known }];
 }
 
+/** @param lates the owner's late readings, each with the interval in which the ledger has settled it */
 export async function findOwnUse(
   search: LedgerSearch,
   owner: Owner,
   generations: readonly UnreadGeneration[],
+  lates: readonly LateReading[],
 ): Promise<void> {
   const unread = generations.filter((one) => !isSleep(search, one));
 
@@ -74,9 +82,11 @@ export async function findOwnUse(
     const unstated = await unstatedTimes(search, owner, CAUSE, whole, meterNames(owner));
     if (unstated.length === 0) continue;
 
-    const purchases = await purchasesIn(search, owner, whole);
+    const purchases = await purchasesIn(search, owner, whole, lates);
     const own = unread.filter(({ from }) => isWithin(whole, from));
     const generatedWh = totalOf(own, ({ wh }) => wh);
+
+    // The doubt about a wrong counter changes the same purchases or the same generation.
     const generated = isMiscounted(search, owner, whole) ? null : await spread(search, owner, own);
 
     for (const { part, meter, ...open } of unstated)
@@ -94,22 +104,36 @@ export async function findOwnUse(
   }
 }
 
+/** Returns the price with which the final settlement replaces the ledger's, which has forgotten prices after 35 days. */
+function finalPrice({ final }: FinalBlock, member: MemberId, time: Span): bigint | null {
+  const remainders = (final?.differences ?? []).filter(
+    (one) => one.member === member && one.cause === "remainder" && isWithin(time, one.interval),
+  );
+  const sold = totalOf(remainders, ({ soldWh = 0n }) => soldWh);
+
+  // A remainder that the home's own supplier pays states no amount for its sale.
+  if (sold === 0n || remainders.some(({ direct }) => direct !== undefined)) return null;
+  return (totalOf(remainders, ({ soldAmount = 0n }) => soldAmount) * WH_PER_KWH) / sold;
+}
+
 function isSleep({ source }: LedgerSearch, { from, to, wh }: UnreadGeneration): boolean {
   return wh < SLEEP_WH && wh < (SLEEP_MEAN_W * (to - from) * source.genesis.intervalMs) / HOUR_MS;
 }
 
-/** The doubt about a wrong counter changes the same purchases or the same generation. */
-function isMiscounted({ reported }: LedgerSearch, { keys }: Owner, time: Span): boolean {
-  const wrong = (reported.get(keys) ?? []).filter((one) => causeOf(one) !== "uncounted");
-  const spans = wrong.map(({ from, to }) => ({ from, to: to ?? Infinity }));
-  return overlapsOf([time], spans).length > 0;
-}
-
 /** Returns an owner's purchases after the final settlement. A home's own supplier has not charged its own use. */
-async function purchasesIn(search: LedgerSearch, { keys }: Owner, time: Span): Promise<ByInterval> {
+async function purchasesIn(
+  search: LedgerSearch,
+  { keys }: Owner,
+  time: Span,
+  lates: readonly LateReading[],
+): Promise<ByInterval> {
+  // The purchases of a late reading are in the block that has settled it.
+  const last = lates
+    .filter(({ from, to }) => from < time.to && time.from < to)
+    .reduce((latest, { booked }) => Math.max(latest, booked), time.to);
+
   const purchases: ByInterval = new Map();
-  // The block after a time can have its late readings.
-  for await (const block of blocksIn(search, { ...time, to: time.to + 1 }))
+  for await (const block of blocksIn(search, { ...time, to: last + 1 }))
     for (const line of finalLines(block, keys)) {
       const { kind, interval, received } = line;
       if (PURCHASES.includes(kind) && isWithin(time, interval) && !isPaidToOwnSupplier(search, interval))

@@ -81,7 +81,7 @@ async function findInBlocks(
     const lost = await findMissingCounters(search, one, lates, rolesBefore);
 
     const unread = scan.unread.filter(({ member }) => one.owner.keys.has(member));
-    await findOwnUse(search, one.owner, [...unread, ...lost]);
+    await findOwnUse(search, one.owner, [...unread, ...lost], lates);
   }
   await findEnergyBetweenHouseholds(street, search, scan);
 }

@@ -26,6 +26,7 @@ import {
 } from "../../../../../support/accounts/inventedStreet.ts";
 import { failsWith } from "../../../../../support/base/failure.ts";
 import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
+import { measuredFrom } from "../../../../../support/ledger/chainBuilder.ts";
 import { euroPolicy } from "../../../../../support/ledger/testTariff.ts";
 import { keepMismatches } from "../../../../../support/storage/keptMismatches.ts";
 
@@ -431,6 +432,50 @@ withStreet(
     assert.is((await run(1, 9)).totals[0], "1: 0001 -300");
   },
 );
+
+/** Returns a difference of oak. The cents are positive for a charge. */
+function difference(cause, kind, at, booked, cents, more) {
+  const place = { ref: { place: 0 }, interval: day(at), booked: day(booked), counterparty: "supplier" };
+  const money = { price: null, amount: BigInt(cents) * -10_000n, fee: 0n, carbon: 0n };
+  return { member: OAK, cause, kind, ...place, ...money, received: 0n, given: 0n, fuels: [], ...more };
+}
+
+/** On day 3, oak generates 25 kWh and uses 10 kWh. */
+const SUNNY_DAY = lateReading(days(3, 4), correction(OAK, 0n));
+SUNNY_DAY.signed.reading.content = measuredFrom([0n, 0n], [25_000, 10_000]);
+
+const ARREARS = withArrears(125_000n).blocks.at(-1);
+const LATE_PURCHASES = {
+  late: [read(4, 8, [25, 25], [10, 50])],
+  final: {
+    differences: [4, 5, 6, 7].map((at) =>
+      difference("estimate", "supplier-bought", at, 11, 300, { received: 10_000n }),
+    ),
+  },
+};
+
+/** The ledger has forgotten the first prices of these 40 days, so only the final settlement pays for their energy. */
+const [UNPAID] = withArrears(1_000_000n).blocks.at(-1).adjustments;
+const PAID = { given: 1_000_000n, soldWh: 1_000_000n, soldAmount: 100_000_000n };
+const OLD_ARREARS = {
+  adjustments: [{ ...UNPAID, prices: { consumed: 0n, generated: 0n }, amount: 0n }],
+  final: { differences: [difference("remainder", "correction", 43, 43, -10_000, PAID)] },
+};
+
+// On each of the days 4 to 7, oak has paid 0.30 and earned 0.10 for 10 kWh of its own energy.
+for (const [when, later] of [
+  ["on time", [...Array(4).fill(USUAL), ARREARS]],
+  ["several blocks after the generation", [...Array(4).fill({}), ARREARS, {}, {}, LATE_PURCHASES]],
+  ["more than 35 days before the generation", [...Array(4).fill(USUAL), ...Array(35).fill({}), OLD_ARREARS]],
+])
+  withStreet(
+    `own use that was settled ${when} is taken back at the prices that the bill has`,
+    { blocks: [{}, {}, { late: [SUNNY_DAY] }, ...later] },
+    async ({ run }) => {
+      const { doubts } = await run(1, 4 + later.length);
+      assert.equal(doubts, ["0001 own-use 40000 -1200", "0001 own-use 40000 400"]);
+    },
+  );
 
 const FORGOTTEN = [NEVER_READ_KWH, NEVER_READ_KWH];
 const LOST_GENERATION = withMeters(
