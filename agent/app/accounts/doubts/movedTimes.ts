@@ -16,7 +16,7 @@ import type { Part } from "../bills/runParts.ts";
 import { eventsOf, type SiteAccounts, staysIn } from "../site/siteAccounts.ts";
 import { householdOf, type StreetAccounts } from "../street/streetAccounts.ts";
 import { movesBefore, withMoves } from "../street/tenancies.ts";
-import { addFinding, type Findings, overlapsOf } from "./findings.ts";
+import { addFinding, type Findings } from "./findings.ts";
 import type { SearchedRun, SearchedSource } from "./ledgerSearch.ts";
 import { undividedShares } from "./movesInOutages.ts";
 
@@ -84,15 +84,14 @@ export async function firstMovedOnSite(
   const divided = undividedShares(before).filter(
     (share) => share.event.height <= height && !undivided.some((one) => isDeepStrictEqual(one, share)),
   );
+  const estimated = divided.filter((share) =>
+    stays(before, share).some(({ point }) => point === share.event.point),
+  );
+
+  // The estimate for a tenant who had nothing to bill is on a later bill, whose period has no stay.
   const isChanged = (entry: Period) =>
     !isDeepStrictEqual(stays(before, entry), stays(siteAccounts, entry)) ||
-    divided.some(
-      (share) =>
-        overlapsOf(
-          [share],
-          stays(before, entry).filter(({ point }) => point === share.event.point),
-        ).length > 0,
-    );
+    estimated.some(({ from }) => from < entry.to);
   return entries.find(isChanged)?.from ?? Infinity;
 }
 

@@ -6,20 +6,28 @@
 
 import { least } from "../../../core/integers.ts";
 import { HOUSE } from "../../../core/market/siteAccount.ts";
+import type { MemberId } from "../../../core/membership/address.ts";
 import type { Part } from "../bills/runParts.ts";
 import { type LateShare, lateShares } from "../site/balances.ts";
-import { ALL_TIME, type SiteAccounts } from "../site/siteAccounts.ts";
+import { ALL_TIME, eventsOf, type SiteAccounts } from "../site/siteAccounts.ts";
 import { addFinding, type Span } from "./findings.ts";
 import { inCurrencyOf, type LedgerSearch, meterNames, ownerOf, unstatedTimes } from "./ledgerSearch.ts";
 import { byEarlierAmounts, shareOf } from "./proposedEnergy.ts";
 
 /** Returns the house's shares of late energy in whose time a move lies. */
 export function undividedShares(site: SiteAccounts): readonly LateShare[] {
-  const hasMove = ({ event, from, to }: LateShare) =>
-    site.tenancies.some((move) => move.point === event.point && from < move.from && move.from < to);
-  return lateShares(site, ALL_TIME).filter(
+  const moves = Map.groupBy(site.tenancies, ({ point }) => point);
+  const hasMove = (point: MemberId, { from, to }: Span) =>
+    moves.get(point)?.some((move) => from < move.from && move.from < to) ?? false;
+
+  // Every restart leaves late energy at each point, and dividing all of it would take seconds on an old site.
+  const events = eventsOf(site, "late").filter((event) => hasMove(event.point, event));
+  return lateShares({ ...site, events }, ALL_TIME).filter(
     (share) =>
-      share.account === HOUSE && share.isCharged && share.event.against !== "quarantined" && hasMove(share),
+      share.account === HOUSE &&
+      share.isCharged &&
+      share.event.against !== "quarantined" &&
+      hasMove(share.event.point, share),
   );
 }
 

@@ -32,6 +32,7 @@ import {
   ownerOf,
   unstatedTimes,
 } from "./ledgerSearch.ts";
+import { isMiscounted } from "./miscountedEnergy.ts";
 import { advanceOf, countersOf } from "./usualEnergy.ts";
 
 /** What a metering point took and delivered in some time, in Wh. */
@@ -47,16 +48,22 @@ type Judged = {
   readonly undercharged: readonly Mispriced[];
 };
 
+/** What a kWh from the supplier costs more than one from the plant, and whether the counters allow a proposal. */
+type Pricing = { readonly spread: bigint; readonly isCertain: boolean };
+
 /** A daily summary is never longer, even when the clocks go back. */
 const SUMMARY_MS = 2 * DAY_MS;
 
-/** @param since outages that end before this interval are left out */
+/** @param oldest an earlier run has judged the outages whose points had all returned before this interval */
 export async function findOutagePrices(
   search: LedgerSearch,
   site: SiteAccounts,
-  since: number,
+  oldest: number,
 ): Promise<void> {
-  const lates = eventsOf(site, "late").filter(({ start, to }) => start.length > 0 && to > since);
+  // The late energy within another point's gap can be judged only after that gap, however old it is by then.
+  const all = eventsOf(site, "late").filter(({ start }) => start.length > 0);
+  const since = all.reduce((first, { from, to }) => (to > oldest ? Math.min(first, from) : first), oldest);
+  const lates = all.filter(({ to }) => to > since);
   const outages = unrecordedTimes(site, lates);
   if (outages.length === 0) return;
 
@@ -71,12 +78,19 @@ export async function findOutagePrices(
     // Without a plant, the ledger has charged all energy at the supplier's price.
     if (!hasPlant(site, outage, flows)) continue;
 
-    const fromSupplier = supplierShare(flows);
+    // The energy of a wrong counter must not change the share of the other points.
+    const miscounted = miscountedPoints(search, outage);
+    const trusted = flows.filter(({ point }) => point === MAIN_METERING_POINT || !miscounted.has(point));
+    const mostImported = totalOf(overlapping(known, outage), ({ taken }) => taken);
+    const fromSupplier = supplierShare(trusted, mostImported);
     const undercharged = within(purchases, outage).map((flow) => ({ ...flow, wh: fromSupplier(flow.taken) }));
     const overcharged = overchargedIn(site, outage, { lates, timely, undercharged });
 
     const spread = meanSpread(search, outage);
-    for (const energy of [...undercharged, ...overcharged]) await propose(search, site, energy, spread);
+    for (const energy of [...undercharged, ...overcharged]) {
+      const isCertain = !miscounted.has(energy.point) && !miscounted.has(MAIN_METERING_POINT);
+      await propose(search, site, energy, { spread, isCertain });
+    }
   }
 }
 
@@ -101,6 +115,11 @@ function hasPlant(site: SiteAccounts, { to }: Span, flows: readonly Flow[]): boo
 function maySupply(point: ListedMeteringPoint | undefined): boolean {
   if (point === undefined || point.kind === "main") return false;
   return point.meters.some(({ role }) => role !== "consumption");
+}
+
+function miscountedPoints(search: LedgerSearch, outage: Span): ReadonlySet<MemberId> {
+  const owners = [...search.reported.keys()].filter((keys) => isMiscounted(search, { keys }, outage));
+  return new Set(owners.flatMap((keys) => [...keys]));
 }
 
 function flowOf({ points }: SiteAccounts, point: MemberId, run: Run): Flow {
@@ -129,30 +148,40 @@ function latePurchases(site: SiteAccounts, since: number): readonly Flow[] {
     });
 }
 
+function overlapping<Time extends Span>(times: readonly Time[], span: Span): readonly Time[] {
+  return times.filter(({ from, to }) => from < span.to && span.from < to);
+}
+
 /** Returns the parts of some flows that lie in a span, as if each flow had been constant. */
 function within(flows: readonly Flow[], span: Span): readonly Flow[] {
-  return flows
-    .filter(({ from, to }) => from < span.to && span.from < to)
-    .map((flow) => {
-      const time = { from: Math.max(flow.from, span.from), to: Math.min(flow.to, span.to) };
-      const part = (wh: bigint) => partIn(time, flow, wh);
-      return { point: flow.point, ...time, taken: part(flow.taken), delivered: part(flow.delivered) };
-    });
+  return overlapping(flows, span).map((flow) => {
+    const time = { from: Math.max(flow.from, span.from), to: Math.min(flow.to, span.to) };
+    const part = (wh: bigint) => partIn(time, flow, wh);
+    return { point: flow.point, ...time, taken: part(flow.taken), delivered: part(flow.delivered) };
+  });
 }
 
 function partIn(time: Span, whole: Span, wh: bigint): bigint {
   return (wh * BigInt(time.to - time.from)) / BigInt(whole.to - whole.from);
 }
 
-/** Returns a function that gives the supplier's part of some consumption, from all flows of an outage. */
-function supplierShare(flows: readonly Flow[]): (wh: bigint) => bigint {
+/**
+ * Returns a function that gives the supplier's part of some consumption, from all flows of an outage.
+ *
+ * @param mostImported the whole import of the main meter's flows, which can reach beyond the outage
+ */
+function supplierShare(flows: readonly Flow[], mostImported: bigint): (wh: bigint) => bigint {
   const main = flows.filter(({ point }) => point === MAIN_METERING_POINT);
   const behind = flows.filter(({ point }) => point !== MAIN_METERING_POINT);
-  const imported = totalOf(main, ({ taken }) => taken);
-  const kept = totalOf(behind, ({ delivered }) => delivered) - totalOf(main, ({ delivered }) => delivered);
+  const metered = totalOf(behind, ({ taken }) => taken);
+  const generated = totalOf(behind, ({ delivered }) => delivered);
+  const kept = generated - totalOf(main, ({ delivered }) => delivered);
+
+  // A day's mean import can be less than what the plants have left to the supplier in these hours, as at night.
+  const meanImported = totalOf(main, ({ taken }) => taken);
+  const imported = greatest(meanImported, least(metered - generated, mostImported));
 
   // The catch-up reading of a flat or of a plant may still be missing, so the larger of the two totals is the true one.
-  const metered = totalOf(behind, ({ taken }) => taken);
   const consumed = greatest(metered, imported + greatest(kept, 0n));
   return (wh) => (consumed === 0n ? 0n : (wh * imported) / consumed);
 }
@@ -163,7 +192,7 @@ function overchargedIn(
   outage: Span,
   { lates, timely, undercharged }: Judged,
 ): readonly Mispriced[] {
-  const during = lates.filter(({ from, to }) => from < outage.to && outage.from < to);
+  const during = overlapping(lates, outage);
   const main = during.filter(({ point }) => point === MAIN_METERING_POINT);
   const plants = during.filter(({ point }) => maySupply(site.points.get(point)));
   const hidden = overlapsOf(main, plants);
@@ -199,7 +228,12 @@ function meanSpread({ policies, ledger }: LedgerSearch, { from, to }: Span): big
 }
 
 /** The main meter can return after a flat's time was billed, so a bill records the times that it has dealt with. */
-async function propose(search: LedgerSearch, site: SiteAccounts, energy: Mispriced, spread: bigint) {
+async function propose(
+  search: LedgerSearch,
+  site: SiteAccounts,
+  energy: Mispriced,
+  { spread, isCertain }: Pricing,
+) {
   const owner = ownerOf(search, energy.point);
   if (owner === undefined || energy.wh === 0n || hasOwnSupplier(site, energy.point, energy.to - 1)) return;
 
@@ -207,6 +241,7 @@ async function propose(search: LedgerSearch, site: SiteAccounts, energy: Mispric
   for (const { part, ...time } of await unstatedTimes(search, owner, cause, energy, meterNames(owner))) {
     const wh = partIn(time, energy, energy.wh);
     const stake = inCurrencyOf(search, part, chargeFor(wh, spread, false), time.from);
-    addFinding(search.findings, part, { ...time, cause, wh, stake, proposed: stake, times: [time] });
+    const figures = isCertain ? { wh, proposed: stake } : { wh: null, proposed: 0n };
+    addFinding(search.findings, part, { ...time, cause, stake, ...figures, times: [time] });
   }
 }

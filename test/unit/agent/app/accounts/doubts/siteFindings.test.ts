@@ -2,6 +2,7 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { planBills } from "../../../../../../agent/app/accounts/bills/planBills.ts";
+import { undividedShares } from "../../../../../../agent/app/accounts/doubts/movesInOutages.ts";
 import { meteringPointIdOf } from "../../../../../../agent/core/membership/meteringPoints.ts";
 import {
   at,
@@ -17,6 +18,7 @@ import { settingsOf } from "../../../../../support/accounts/inventedBooks.ts";
 import { writeIn } from "../../../../../support/accounts/inventedCommunity.ts";
 import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
 import { testPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { keepMismatches } from "../../../../../support/storage/keptMismatches.ts";
 
 /** A flat counts 100 kWh, and buys them and its share of the metering difference at 0.30. */
 const flat = (shareWh, runs) => ({
@@ -27,7 +29,10 @@ const flat = (shareWh, runs) => ({
 });
 
 /** Plans the bills of some days. `issued` are the earlier bills, and `always` the causes whose proposals are accepted. */
-function planOf(used, { issued = [], always = [], order = {}, settings = {}, keeper = {}, ...more } = {}) {
+function planOf(
+  used,
+  { issued = [], always = [], order = {}, settings = {}, keeper = {}, report, ...more } = {},
+) {
   const siteAccounts = siteOf(
     used.map((one, index) => ({ ...days(index + 1), used: one })),
     more,
@@ -37,6 +42,7 @@ function planOf(used, { issued = [], always = [], order = {}, settings = {}, kee
   return withTemporaryDirectory(async (dataDirectory) => {
     const decisions = [{ number: 1, always: "accept", doubts }];
     writeIn(dataDirectory, "accounts/decisions.json", JSON.stringify({ decisions }));
+    if (report) await keepMismatches(dataDirectory, [[meteringPointIdOf("main"), report]]);
     const ledger = { ...prunedLedger(siteAccounts), ...keeper.ledger };
     const opened = { place: { dataDirectory }, states: async () => ledger, splitAt: async (site) => site };
     return planBills(
@@ -263,6 +269,50 @@ test("a flat's outage is judged by the main meter that was read, unless the plan
   assert.equal(await doubtsOf([{ ...used, roof: read(150) }], { events: [first], keeper: PRICED }), []);
 });
 
+test("a flat's energy is all the supplier's while the plant sleeps, although the day's mean import is less", async () => {
+  // The flat uses 10 kWh in each hour. The plant sleeps for ten hours, and then covers all but 20 kWh.
+  const night = { from: at(1), to: at(1, 10) };
+  const used = {
+    main: { runs: [counted(days(1), 120, 50)] },
+    roof: { runs: [counted({ from: night.to, to: at(2) }, 170)] },
+  };
+  const events = [catchUp("roof", counted(night, 0), 0), catchUp("flat-1", counted(days(1), 240), 240)];
+  assert.equal(await doubtsOf([used], { events, keeper: PRICED }), ["0001 outage-price 100000 1000"]);
+});
+
+test("the energy of a wrong counter gets no outage price, and changes no other tenant's", async () => {
+  const doubts = (point, role, wrong) => {
+    const report = { point, role, factorPpm: 10_000_000, ...TWO_DAYS };
+    return doubtsOf([{}, {}], { events: Object.values({ ...OUTAGE, ...wrong }), keeper: PRICED, report });
+  };
+  const { main, roof, first } = outageOf(TWO_DAYS, 10);
+  assert.equal(await doubts("flat-1", "consumption", { first }), [
+    "0001 outage-price null 0",
+    "0001 scale null 0",
+    UNDERCHARGED[1],
+  ]);
+  assert.equal(await doubts("roof", "generation", { roof }), UNDERCHARGED);
+  assert.equal(await doubts("main", "grid", { main }), [
+    "0001 outage-price null 0",
+    "0002 outage-price null 0",
+  ]);
+});
+
+test("an outage is proposed if the main meter or the plant returns more than 35 days after the flats", async () => {
+  const doubts = async (firstDay, early, last) => {
+    const used = [firstDay, ...Array(49).fill({})];
+    const issued = newBills(await planOf(used.slice(0, -1), { events: early, keeper: PRICED }));
+    return doubtsOf(used, { events: [...early, last], issued, keeper: PRICED, order: { period: days(50) } });
+  };
+  const { roof, first, second } = outageOf(days(1));
+  const long = outageOf(days(1, 50));
+  assert.equal(await doubts({}, [roof, first, second], long.main), UNDERCHARGED);
+  assert.equal(
+    await doubts({ main: { runs: [counted(days(1), 300, 50)] } }, [first, second], long.roof),
+    UNDERCHARGED,
+  );
+});
+
 test("an outage is proposed once, also if the main meter returns after its time was billed", async () => {
   const { main, ...others } = OUTAGE;
   const used = [{}, {}, {}, {}];
@@ -317,15 +367,28 @@ for (const [name, used, dueCents] of [
     assert.equal(dueOf(added), { "0001": dueCents, "0002": 2_000 });
   });
 
-for (const corrects of [false, true])
-  test(`a meter reading that is entered later replaces the estimate, ${corrects ? "with" : "without"} a correction`, async () => {
-    const always = ["move-in-outage", "moved"];
-    const issued = newBills(await planOf(FIVE_DAYS, { ...MOVED, always, order: { period: days(1, 4) } }));
-    const events = [...MOVED.events, { ...MOVE, register: 350_000n, height: 11, sequence: 1 }];
-    const order = { period: corrects ? days(1, 5) : days(5), corrects };
-    const later = { ...MOVED, events, issued, always, order, state: { height: 12 } };
-    assert.equal(dueOf(issued), { "0001": 6_000, "0002": 2_000 });
-    assert.equal(dueOf(newBills(await planOf(FIVE_DAYS, later))), { "0001": 7_000, "0002": 1_000 });
-  });
+test("the search for moves in outages does not divide the late energy of other times", () => {
+  let reads = 0;
+  const other = Object.defineProperty(lateEnergy(5, 0, 0), "wh", { get: () => BigInt(++reads) });
+  const shares = undividedShares(siteOf([days(1, 5)], { ...MOVED, events: [...MOVED.events, other] }));
+  assert.equal({ wh: shares.map(({ wh }) => wh), reads }, { wh: [400_000n], reads: 0 });
+});
+
+for (const [bill, first] of [
+  ["of the tenancy", 1],
+  ["after the tenancy", 4],
+])
+  for (const corrects of [false, true])
+    test(`a meter reading that is entered later replaces the estimate on a bill ${bill}, ${corrects ? "with" : "without"} a correction`, async () => {
+      const always = ["move-in-outage", "moved"];
+      const issued = newBills(
+        await planOf(FIVE_DAYS, { ...MOVED, always, order: { period: days(first, 4) } }),
+      );
+      const events = [...MOVED.events, { ...MOVE, register: 350_000n, height: 11, sequence: 1 }];
+      const order = { period: corrects ? days(first, 5) : days(5), corrects };
+      const later = { ...MOVED, events, issued, always, order, state: { height: 12 } };
+      assert.equal(dueOf(issued), { "0001": 6_000, "0002": 2_000 });
+      assert.equal(dueOf(newBills(await planOf(FIVE_DAYS, later))), { "0001": 7_000, "0002": 1_000 });
+    });
 
 test.run();
