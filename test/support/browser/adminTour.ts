@@ -58,6 +58,8 @@ export function adminTour(
       street.path("key.edso"),
       await sealAdminKey(await loadKeys(street.path("admin")), PASSPHRASE, CHEAP_SCRYPT),
     );
+    // Without a treasurer, the steps of a move lead to the bills only on a gateway that has their settings.
+    await writeFile(street.path(ADMIN, "bill.yaml"), "issuer: Ahornweg\n");
     await Promise.all(HOMES.map((name) => street.start(name)));
     await street.nextBlock();
     await street.nextBlock();
