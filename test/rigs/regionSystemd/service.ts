@@ -53,7 +53,7 @@ export async function maintain({ server }: Region, notes: Notes): Promise<void> 
   await notes.test(
     "an upgrade saves the region and restarts the service, and the backup can be restored",
     async () => {
-      await follow(server, "set-up", "edso-region_0.4.1", withPackage(FILES.laterRegion));
+      await follow(server, "set-up#update", "apt install", withPackage(FILES.laterRegion));
       assert.match(await newest(server, "region.started"), LATER_VERSION);
       await update("systemctl stop");
       await follow(server, "set-up", "database.old", (block) => block.replace("monday", "before-upgrade"));
