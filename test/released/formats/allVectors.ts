@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Samples } from "./samples/values.ts";
 import { type Entry, unhex, type Vector } from "./vector.ts";
+import { COPY_VECTORS } from "./vectors/copies.ts";
 import { FILE_VECTORS } from "./vectors/files.ts";
 import { GOSSIP_VECTORS } from "./vectors/gossip.ts";
 import { JOINING_VECTORS } from "./vectors/joining.ts";
@@ -23,6 +24,7 @@ export const VECTORS: Samples<Vector> = {
   ...FILE_VECTORS,
   ...SIGNED_VECTORS,
   ...NAME_VECTORS,
+  ...COPY_VECTORS,
 };
 
 /** Returns a line for each frozen fact that today's code computes differently. Facts that are not frozen pass. */

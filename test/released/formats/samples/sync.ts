@@ -4,6 +4,7 @@ import { GRID_ADMIN, type TransactionSigner } from "../../../../agent/core/ledge
 import type { SignedPublicPeerRecord } from "../../../../agent/core/membership/publicPeerRecord.ts";
 import type { Roster, RosterMember } from "../../../../agent/core/membership/roster.ts";
 import { height, intervalIndex, round, unixMs } from "../../../../agent/core/units.ts";
+import type { GatewayReport } from "../../../../agent/core/wire/gatewayReports.ts";
 import type { Wrapped } from "../../../../agent/core/wire/newerTopic.ts";
 import type { PublicPeerUpdate } from "../../../../agent/core/wire/publicPeerUpdate.ts";
 import type { RosterHistoryPage } from "../../../../agent/core/wire/rosterHistoryAnswer.ts";
@@ -146,3 +147,8 @@ export const NEWER_MESSAGES: Samples<Wrapped & { readonly needs: number }> = {
   votes: { needs: 3, channel: "votes", bytes: bytesFrom(0xdf, 5) },
   transactions: { needs: 4, channel: "transactions", bytes: bytesFrom(0xe0, 6) },
 };
+
+export const GATEWAY_REPORTS: readonly GatewayReport[] = [
+  { member: ANNA, counter: 1_901, release: "0.6.0", blocker: null, signature: signatureFrom(0x8f) },
+  { member: BEN, counter: 1_902, release: "0.6.0.1", blocker: "AMNESIA", signature: signatureFrom(0x90) },
+];

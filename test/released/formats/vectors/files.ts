@@ -22,6 +22,10 @@ import {
 import { encodeHeaderRun, readHeaderRun } from "../../../../agent/core/ledger/proofs/headerRun.ts";
 import { encodeProof, readProof } from "../../../../agent/core/ledger/proofs/proofFile.ts";
 import { encodeArchive } from "../../../../agent/core/ledger/reports/archive.ts";
+import {
+  cborDifferences,
+  differencesDecoder,
+} from "../../../../agent/core/ledger/reports/differenceCodec.ts";
 import { ledgerContext } from "../../../../agent/core/ledger/state/context.ts";
 import { type PendingChange, withScheduled } from "../../../../agent/core/ledger/state/pendingChange.ts";
 import { emptyState } from "../../../../agent/core/ledger/state/state.ts";
@@ -43,6 +47,7 @@ import { readGenesis } from "../../../../agent/core/membership/readGenesis.ts";
 import type { RosterChange } from "../../../../agent/core/membership/rosterDelta.ts";
 import { EMPTY_BODY, HEADER } from "../samples/blocks.ts";
 import { ELECTORS, OWN_VOTES } from "../samples/consensus.ts";
+import { BLOCK_DIFFERENCES, DIFFERENCES_HEIGHT } from "../samples/differences.ts";
 import {
   CERTIFIED_STATE,
   GENESES,
@@ -120,6 +125,14 @@ export const FILE_VECTORS = {
   ),
   // The reader of an archive verifies real blocks. The test of prunedLedger.tar.gz covers it.
   ...vectorsOf("statement archive", STATEMENT_ARCHIVES, { encode: encodeArchive, decode: null }),
+  ...vectorsOf(
+    "differences",
+    { "all fields": BLOCK_DIFFERENCES },
+    {
+      encode: (final) => encode(cborDifferences(final)),
+      decode: decodingWith(differencesDecoder(DIFFERENCES_HEIGHT)),
+    },
+  ),
   ...vectorsOf(
     "trail entry",
     {

@@ -23,6 +23,11 @@ import {
   readDirectoryRequest,
 } from "../../../../agent/core/wire/directoryRequest.ts";
 import {
+  encodeGatewayReports,
+  gatewayReportSignBytes,
+  readGatewayReports,
+} from "../../../../agent/core/wire/gatewayReports.ts";
+import {
   encodePublicPeerUpdate,
   readPublicPeerUpdate,
 } from "../../../../agent/core/wire/publicPeerUpdate.ts";
@@ -39,6 +44,7 @@ import { SPAN } from "../samples/records.ts";
 import {
   ADDRESS_NEWS,
   ADDRESS_RECORD,
+  GATEWAY_REPORTS,
   ROSTER,
   SNAPSHOT_PIECES,
   SNAPSHOT_REQUESTS,
@@ -102,6 +108,15 @@ export const REQUEST_VECTORS = {
     encode: (news) => encodePublicPeerUpdate(news, ROSTER),
     decode: (encoded) => accepted(readPublicPeerUpdate(encoded, ROSTER)),
   }),
+  ...vectorsOf(
+    "gateway reports",
+    { plain: GATEWAY_REPORTS },
+    {
+      encode: encodeGatewayReports,
+      decode: (encoded) => accepted(readGatewayReports(encoded)),
+      facts: (reports) => ({ signBytes: reports.map((one) => hex(gatewayReportSignBytes(one, CHAIN_ID))) }),
+    },
+  ),
   ...vectorsOf<RecordsQuestion>("records question", RECORDS_QUESTIONS, {
     encode: encodeQuestion,
     decode: (encoded) => accepted(readQuestion(encoded)),
