@@ -20,11 +20,12 @@ export function notHeld(before: unknown, today: unknown, path = ""): readonly st
 }
 
 /**
- * Like {@link notHeld}. If a statement now has differences of the final settlement, which also change its totals, it
- * compares the ledger's lines and balances.
+ * Like {@link notHeld}. If a statement has gained the differences of the final settlement, which also change its
+ * totals, it compares the ledger's lines and balances.
  */
 export function notHeldByLedger(before, today): readonly string[] {
-  if (today.schema !== "edso.statement/1" || !today.lines.some(({ cause }) => cause))
+  const hasDifferences = ({ lines }) => lines.some(({ cause }) => cause);
+  if (today.schema !== "edso.statement/1" || hasDifferences(before) || !hasDifferences(today))
     return notHeld(before, today);
   const { energyWh: _, neighbours: __, offLedger: ___, ...rest } = before;
   return notHeld(rest, { ...today, lines: today.lines.filter(({ cause }) => !cause) });
