@@ -20,7 +20,7 @@ type MemberOfInterval = { readonly name: string; readonly missing: boolean };
 const MAX_BLOCKS = 20;
 
 /** The oldest and the newest stored street. */
-export const OUTER_VERSIONS: readonly string[] = ["a8c1630", "0.5.0"];
+export const OUTER_VERSIONS: readonly string[] = ["a8c1630", "0.6.0"];
 
 /** Runs the tests on the streets of these releases. */
 export function testStoredStreets(versions: readonly string[]): void {

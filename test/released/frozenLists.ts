@@ -3,7 +3,7 @@ import { recorded } from "./recordedFiles.ts";
 import type { Phrase, Surface } from "./surface.ts";
 
 /** The release whose interfaces this build must offer. */
-export const PREVIOUS_RELEASE = "0.5.0";
+export const PREVIOUS_RELEASE = "0.6.0";
 /** These phrases of `surface.json` come from real answers, which take a process or a server. */
 const OBSERVED = /^(field|route) /;
 

@@ -36,7 +36,9 @@ type Operation = {
 const SITE_PATH = "/page/v1/site";
 const ACCOUNTS_PATH = "/page/v1/accounts";
 /** The routes by which gateways found a street. A `switch` serves them, so they cannot be listed. */
-const FOUNDING_PATHS = ["hello", "code", "renew", "terms", "genesis"].map((name) => `/street/v1/${name}`);
+const FOUNDING_PATHS = ["name", "hello", "code", "renew", "terms", "genesis"].map(
+  (name) => `/street/v1/${name}`,
+);
 const NOT_FOUND = 404;
 
 /** A stub for every module that a route uses. Each property and each call returns the stub itself. */

@@ -60,11 +60,11 @@ function sensorsOf(data: string): EnergySensors {
   return new EnergySensors(storeOf(data, "mqtt-sensors.json"), 20_000);
 }
 
-function ownerOf(data: string): OwnerFiles {
+export function ownerOf(data: string): OwnerFiles {
   return new OwnerFiles(data, (count) => bytesFrom(0x56, count));
 }
 
-function storeOf(data: string, name: string) {
+export function storeOf(data: string, name: string) {
   return {
     load: () => readFile(join(data, name)),
     keep: (bytes: Uint8Array) => writeFile(join(data, name), bytes),

@@ -1,7 +1,8 @@
 /**
  * Stores the next stage of the street:
  * `npx tsx test/released/writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--outage] [--treasurer] [--bills]
- * [--batches] [--history]`. It runs the street of the folder FROM with PROGRAM for a few blocks, and writes the folder TO.
+ * [--batches] [--history] [--final-bills] [--copies]`. It runs the street of the folder FROM with PROGRAM for a few
+ * blocks, and writes the folder TO.
  */
 
 import { execFileSync } from "node:child_process";
@@ -15,9 +16,10 @@ import { upgradeByCommand } from "../rigs/releases/steps.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { billStreet } from "./billStreet.ts";
 import { continueAccounts } from "./continueAccounts.ts";
+import { billFinalSettlement, copyBackups } from "./copyStreet.ts";
 import { handOverAccounts } from "./handOverAccounts.ts";
 import { setTariffs } from "./setTariffs.ts";
-import { startGateways } from "./storedGateway.ts";
+import { startGateways, withClockOf } from "./storedGateway.ts";
 import { QUESTIONS, type StoredStreet, unpackStreet } from "./storedStreet.ts";
 import { submitBatches } from "./submitBatches.ts";
 
@@ -27,20 +29,24 @@ const INTERVAL_MS = 5_000;
 const [from, to, program, ...options] = process.argv.slice(2);
 if (from === undefined || to === undefined || program === undefined)
   throw new Error(
-    "usage: writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--outage] [--treasurer] [--bills] [--batches] [--history]",
+    "usage: writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--outage] [--treasurer] [--bills] [--batches] [--history] [--final-bills] [--copies]",
   );
 const folder = join(import.meta.dirname, to);
 
 await withTemporaryDirectory(async (directory) => {
   const stored = await unpackStreet(from, directory);
   const bundle = resolve(program);
-  const street = new MixedStreet(stored, bundle, await startGateways(stored, stored.members, bundle));
-  const facts = await runOn(street, stored).finally(() => street.stop());
+  const facts = await withClockOf(stored, async (clock) => {
+    const gateways = await startGateways(stored, stored.members, bundle, { clock });
+    const street = new MixedStreet(stored, bundle, gateways, clock);
+    return runOn(street, stored).finally(() => street.stop());
+  });
   mkdirSync(join(folder, "expected"), { recursive: true });
   writeFileSync(join(folder, "street.json"), `${JSON.stringify(facts, null, 2)}\n`);
   for (const member of stored.members) {
     for (const [question, command] of Object.entries(QUESTIONS)) {
-      const answer = execFileSync(process.execPath, [bundle, ...command, ...street.data(member), "--json"]);
+      const data = ["--data", stored.directoryOf(member)];
+      const answer = execFileSync(process.execPath, [bundle, ...command, ...data, "--json"]);
       if (question === "verify") assert.is(JSON.parse(`${answer}`).height, facts.height, "stopped too late");
       writeFileSync(join(folder, "expected", `${member}.${question}.json`), answer);
     }
@@ -64,7 +70,10 @@ async function runOn(street: MixedStreet, stored: StoredStreet) {
     await withTemporaryDirectory((directory) => handOverAccounts(street, stored, directory));
   if (options.includes("--bills")) await billStreet(street, stored);
   if (options.includes("--batches")) await submitBatches(street, stored);
-  if (options.includes("--history")) await continueAccounts({ program: resolve(program!), street, stored });
+  const running = { program: resolve(program!), street, stored };
+  if (options.includes("--history")) await continueAccounts(running);
+  if (options.includes("--final-bills")) await billFinalSettlement(running);
+  if (options.includes("--copies")) await copyBackups(running);
   const { members } = await street.ask<StreetInfoView>(WITNESS, "charter");
   const { header, body } = await completeBlock(street, stored);
   const { interval, readings } = body.intervals.at(-1)!;

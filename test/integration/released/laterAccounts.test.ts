@@ -35,6 +35,9 @@ test("give the same answers for a community that has closed a year and erased a 
     assertSameAnswers(join(directory, "years"), withErasure),
   ));
 
+test("give the same answers for a street with decided doubts and a dated move, and for a home that has pruned", () =>
+  withUnpacked("0.6.0/later-doubts.tar.br", (directory) => assertSameAnswers(join(directory, "doubts"))));
+
 test("include each rare kind of bill, and bills whose blocks are pruned", () =>
   withUnpacked(RARE_ARCHIVE, async (directory) => {
     const lines = ["fed-in", "carbon", "reward"];

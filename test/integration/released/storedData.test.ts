@@ -2,4 +2,4 @@
 import { testStoredData } from "./storedData.ts";
 
 testStoredData("0.3.0", "version6");
-testStoredData("0.5.0");
+testStoredData("0.6.0");

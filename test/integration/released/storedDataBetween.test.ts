@@ -2,3 +2,4 @@
 import { testStoredData } from "./storedData.ts";
 
 testStoredData("0.4.0");
+testStoredData("0.5.0");

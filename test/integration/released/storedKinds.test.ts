@@ -1,17 +1,39 @@
-/** The archives of releases 0.4.0 and 0.5.0 hold the files and fields that they added, and today's code reads those that no answer shows. */
+/** The archives of releases 0.4.0 to 0.6.0 hold the files and fields that they added, and today's code reads those that no answer shows. */
 import { readdirSync, readFileSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { heldCopyFolders } from "../../../agent/adapters/records/heldCopyFolders.ts";
+import { recordFiles } from "../../../agent/adapters/records/recordFiles.ts";
+import { openStore } from "../../../agent/adapters/store/levelStore.ts";
+import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts";
+import { storedBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
 import { readContents } from "../../../agent/app/backup/contents.ts";
+import { checkCopyFile, copyFileBytes } from "../../../agent/app/backup/copyFile.ts";
+import { BACKUP_PURPOSE, copyKeyOf } from "../../../agent/app/backup/copyKey.ts";
+import { MANIFEST_NAME, readManifest } from "../../../agent/app/backup/copyManifest.ts";
+import { descendsFromCopy } from "../../../agent/config/stored/copyLineageFile.ts";
+import { isReduced } from "../../../agent/core/ledger/chain/reducedState.ts";
+import { readArchive } from "../../../agent/core/ledger/reports/archive.ts";
+import { INDEX_NAME, ownerOf, readBackupIndex } from "../../../agent/core/records/backupCopy.ts";
+import { unseal } from "../../../agent/core/sealing.ts";
+import { verifySignature } from "../../../agent/core/signature.ts";
+import { storedDifferences } from "../../../agent/history/storedDifferences.ts";
+import { differenceFiles } from "../../../agent/history/totals/differenceFiles.ts";
+import { storedHeader } from "../../../agent/services/ledger/pruning.ts";
 import { decodeChecks } from "../../../agent/services/metering/storedCounterChecks.ts";
 import { decodeRecords } from "../../../agent/services/metering/storedMeterRecords.ts";
+import { HolderList } from "../../../agent/services/records/holderList.ts";
+import { accepted } from "../../released/formats/vector.ts";
 import { notHeld } from "../../released/heldAnswer.ts";
+import { LATER_SMALL_FILES, readLaterSmallFiles } from "../../released/laterSmallFiles.ts";
 import { recorded, withUnpacked } from "../../released/recordedFiles.ts";
 import { readSmallFiles, SMALL_FILES } from "../../released/smallFiles.ts";
 import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
 
 const STREET = "0.4.0/street.tar.gz";
+const COPIED_STREET = "0.6.0/street.tar.gz";
 const HISTORY_KINDS = [
   ...["recipients", "settings", "erasure", "adjustment", "bills", "sepa"],
   ...["operator-files", "withdrawal", "payments", "bank-file", "reversal"],
@@ -69,9 +91,30 @@ const EXPECTED: readonly (readonly [archive: string, data: string, Record<string
       "accounts/closed-years/": ["postings"],
     },
   ],
+  [
+    "0.6.0/later-doubts.tar.br",
+    "doubts/treasurer",
+    {
+      "accounts/history/": ["kind=decision", "kind=street-move", "undoes"],
+      "accounts/bills/": [
+        ...["cause=above-rating", "cause=between-households", "decidedBy=treasurer", "decidedBy=rule"],
+        ...[
+          "finalSettlement",
+          "ownMicroCoins",
+          "neighbourMicroCoins",
+          "estimatedWh",
+          "moves",
+          "movedMicroCoins",
+        ],
+      ],
+      "accounts/decisions.json": ["always=accept", "isUndone=true", "cents"],
+      "accounts/adjustments.json": ["decidesNoDoubt=true"],
+      "accounts/moves.json": ["former=0006", "next=0007"],
+    },
+  ],
 ];
 
-const test = suite("the archives of releases 0.4.0 and 0.5.0");
+const test = suite("the archives of releases 0.4.0 to 0.6.0");
 
 test.before(buildProgram);
 
@@ -96,10 +139,74 @@ test("have records of a gateway's meters that can still be read", () =>
     );
   }));
 
-test("have a gateway's small files that can still be read", () =>
-  withUnpacked("0.5.0/small-files.tar.br", async (data) =>
-    assert.equal(await readSmallFiles(data), SMALL_FILES),
+for (const release of ["0.5.0", "0.6.0"])
+  test(`have a gateway's small files that can still be read: ${release}`, () =>
+    withUnpacked(`${release}/small-files.tar.br`, async (data) =>
+      assert.equal(await readSmallFiles(data), SMALL_FILES),
+    ));
+
+test("have the small files that release 0.6.0 added", () =>
+  withUnpacked("0.6.0/small-files.tar.br", async (data) =>
+    assert.equal(await readLaterSmallFiles(data), LATER_SMALL_FILES),
   ));
+
+test("have a statement archive of format 3 with differences", () =>
+  withUnpacked("0.6.0/later-doubts.tar.br", async (directory) => {
+    const encoded = await statementFiles(join(directory, "doubts/pruned/statements")).archive(1);
+    const { closing, differences } = accepted(readArchive(encoded));
+    assert.ok(isReduced(closing.block));
+    assert.ok([...differences.values()].some((final) => final.differences.length > 0));
+  }));
+
+test("have results of the final settlement that can still be read", () =>
+  withUnpacked(COPIED_STREET, async (directory) => {
+    const data = join(directory, "street/dep1");
+    const files = differenceFiles(data);
+    const heights = (await files.names()).map((name) => Number.parseInt(name, 10));
+    const store = await openStore(join(data, "ledger"));
+    const headers = await Promise.all(heights.map((at) => storedHeader(store, at))).finally(() =>
+      store.close(),
+    );
+
+    const results = await Promise.all(headers.map((header) => storedDifferences(files, header, 0)));
+    assert.not.ok(results.includes(null));
+    assert.ok(results.some(({ differences }) => differences.some(({ cause }) => cause === "own-reading")));
+  }));
+
+test("have a gateway's own copy with its lineage, its manifest and its holders", () =>
+  withUnpacked(COPIED_STREET, async (directory) => {
+    const data = join(directory, "street/dep1");
+    const files = recordFiles(join(data, "copies/own"));
+    const { head, body } = readBackupIndex(await files.read(INDEX_NAME), verifySignature);
+    const key = await copyKeyOf(storedBackupCode(data), head);
+    const manifest = unseal(await files.read(MANIFEST_NAME), key, BACKUP_PURPOSE);
+    const holders = new HolderList(files);
+    await holders.load();
+
+    assert.ok(descendsFromCopy(data, head));
+    assert.is(readManifest(manifest).blocks.length, body.blocks.length);
+    assert.is(holders.all().length, 3);
+  }));
+
+test("have a neighbour's download and a held copy that restore a gateway with its backup code", () =>
+  withUnpacked(COPIED_STREET, async (directory) => {
+    const pathOf = (name: string) => join(directory, "street", name);
+    const { head } = (await checkCopyFile(pathOf("copy.backup"))).index;
+    const held = heldCopyFolders(pathOf("dep3/copies")).folderOf(ownerOf(head));
+    const index = readBackupIndex(await held.read(INDEX_NAME), verifySignature);
+    await writeFile(pathOf("held.backup"), copyFileBytes({ index, block: held.read }, "the held copy"));
+
+    for (const name of ["copy", "held"]) {
+      const options = ["--data", pathOf(name), "--passphrase-file", pathOf("dep1/keys/backup.key")];
+      const { code, stderr } = await edso("restore", pathOf(`${name}.backup`), ...options);
+      assert.is(code, 0, stderr);
+      for (const folder of ["keys", "accounts", "differences"]) {
+        const restored = filesIn(pathOf(`${name}/${folder}`));
+        for (const [path, text] of filesIn(pathOf(`dep1/${folder}`)))
+          assert.is(restored.get(path), text, path);
+      }
+    }
+  }));
 
 test("have the balances of a gateway's counters that can still be read", () =>
   withUnpacked("0.5.0/street.tar.gz", async (directory) => {
