@@ -68,7 +68,8 @@ export function Gaps(props: Props): VNode {
     <>
       <Title text={texts.gaps.title} />
       {value.gaps.some(({ isSigned }) => isSigned) && <p class="right">{texts.gaps.signed}</p>}
-      {value.gaps.length === 0 && <p class="right">{texts.gaps.none(home)}</p>}
+      {value.isWithheld && <p class="notice">{texts.gaps.withheld}</p>}
+      {value.gaps.length === 0 && !value.isWithheld && <p class="right">{texts.gaps.none(home)}</p>}
       {gap !== undefined && (
         <Form action={action} onSubmit={() => submit(gap)}>
           <p class="lead">{periodText(home, gap)}</p>

@@ -34,6 +34,8 @@ export type HomesView = StreetFrame & {
 export type GapsView = StreetFrame & {
   readonly account: string | null;
   readonly gaps: readonly (GapToClose & { readonly isSigned: boolean })[];
+  /** True on a gateway that is neither the administrator's nor the treasurer's. It lists no gaps. */
+  readonly isWithheld: boolean;
 };
 
 export type MoveView = StreetFrame & MoveProgress;

@@ -4,6 +4,7 @@ import { moveProgress } from "../../app/accounts/moves/moveProgress.ts";
 import { planMoveOut } from "../../app/accounts/moves/planMoveOut.ts";
 import { readHouseholds } from "../../app/accounts/street/households.ts";
 import { isStreet, readStreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
+import { whyNotTreasurer } from "../../app/accounts/street/treasurer.ts";
 import { refusalCodeOf } from "../../app/admin/changeError.ts";
 import { chargeOfClosing, closingOf, gapsToClose } from "../../app/admin/closeGap.ts";
 import { HomeError } from "../../app/admin/homeError.ts";
@@ -14,6 +15,7 @@ import { upgradeContent, upgradeState } from "../../app/admin/upgrade.ts";
 import { hasLeft } from "../../app/doctor/hasLeft.ts";
 import { readInvitedNames } from "../../app/founding/invitations/invitedNames.ts";
 import { headState } from "../../app/ledger/reader/states.ts";
+import { isAdministratorsGateway } from "../../config/stored/administratorsGateway.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
 import { contextOfNext } from "../../core/ledger/state/context.ts";
@@ -55,14 +57,16 @@ export async function homesView(modules: PageModules): Promise<HomesView> {
 export async function gapsView(modules: PageModules, name: string): Promise<GapsView> {
   const { facts, frame } = await readStreet(modules);
   const { id } = memberNamed(facts, name);
-  const gaps = gapsToClose(facts, id).map((gap) => ({
+  const isWithheld = !(await mayCloseGaps(modules, facts));
+  const gaps = (isWithheld ? [] : gapsToClose(facts, id)).map((gap) => ({
     ...gap,
     isSigned: facts.waiting.some(
       ({ content }) =>
         content.kind === "closing" && content.member === id && gap.from <= content.to && content.to <= gap.to,
     ),
   }));
-  return { ...frame, gaps, account: facts.households.find(({ keys }) => keys.has(id))?.account ?? null };
+  const account = facts.households.find(({ keys }) => keys.has(id))?.account ?? null;
+  return { ...frame, gaps, isWithheld, account };
 }
 
 /** @throws HomeError `HOME_UNKNOWN` */
@@ -71,7 +75,7 @@ export async function moveView(modules: PageModules, account: string): Promise<M
   return { ...frame, ...(await moveProgress(await accountsOf(modules), facts, account)) };
 }
 
-/** @throws HomeError */
+/** @throws HomeError; PageError `PAGE_NOT_NOW` on a gateway that may not close gaps */
 export async function planHomeChange(modules: PageModules, change: HomeChange): Promise<Planned> {
   if (change.kind === "upgrade") return planUpgrade(modules);
   if (change.kind === "move-out") {
@@ -88,6 +92,8 @@ export async function planHomeChange(modules: PageModules, change: HomeChange): 
     };
   }
   const { facts, context, sequence } = await readStreet(modules);
+  if (!(await mayCloseGaps(modules, facts))) throw new PageError("PAGE_NOT_NOW");
+
   const { id } = memberNamed(facts, change.name);
   const meters = change.meters.map(({ serial, registersWh }) => ({
     serial,
@@ -176,6 +182,12 @@ async function accountsOf({ admin, site, dataDirectory, clock }: PageModules) {
     env: process.env,
     nowMs: clock.nowMs,
   });
+}
+
+/** A gap shows a home's registers and their cost, which a neighbour's password must not open. A site has no neighbours. */
+async function mayCloseGaps(modules: PageModules, { households }: HomeFacts): Promise<boolean> {
+  if (households.length === 0 || isAdministratorsGateway(modules.dataDirectory)) return true;
+  return (await whyNotTreasurer({ kind: "street", street: await accountsOf(modules) })) === null;
 }
 
 function memberNamed({ next }: HomeFacts, name: string): RosterMember {

@@ -58,6 +58,11 @@ test("a household with a gap moves out, and each step follows from the ledger an
           registersWh: [lastWh[0]! + (role === "consumption" ? usedWh : 0)],
         })),
       });
+      await withNeighbour(billed, "dep3", async (neighbour) => {
+        const { gaps, isWithheld } = await neighbour.get<GapsView>("gaps/dep2");
+        assert.equal([gaps, isWithheld], [[], true]);
+        assert.is((await neighbour.post("review", closing(2_000))).code, "PAGE_NOT_NOW");
+      });
       assert.is((await owner.post("review", closing(-1))).code, "CLOSING_BELOW_LAST");
       assert.is((await owner.post("review", closing(1e9))).code, "CLOSING_RANGE");
       const moveOut = { kind: "move-out", account: "0002" } as const;

@@ -90,6 +90,7 @@ export const de: typeof en = {
     final: "Das lässt sich nicht rückgängig machen. Vergleichen Sie die Werte vor dem Signieren mit den Zählern.",
     signed: "Die Zählerstände sind signiert und warten auf Bestätigung.",
     none: (home) => `${home} hat keine offene Lücke.`,
+    withheld: "Schließen Sie die Lücke am Gateway der Verwaltung oder der Kassenführung, oder mit „edso admin close-gap“. Andere Gateways zeigen die Zählerstände eines Haushalts nicht.",
   },
   move: {
     title: "Umzug",

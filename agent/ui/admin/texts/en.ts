@@ -93,6 +93,7 @@ export const en = {
     final: "You cannot undo this. Compare the values with the meters before you sign.",
     signed: "The closing readings are signed, and are waiting for confirmation.",
     none: (home: string) => `${home} has no open gap.`,
+    withheld: "Close the gap on the administrator’s or the treasurer’s gateway, or with “edso admin close-gap”. Other gateways do not show a home’s meter readings.",
   },
   move: {
     title: "Move",
