@@ -11,7 +11,7 @@ export const deWhoReads: typeof enWhoReads = {
     `Es speichert Ihre Energie je Intervall, Ihre Käufe und Verkäufe und Ihren Kontostand ${days}. Diese Daten zeigen, wann Sie zu Hause sind. Wer es darauf anlegt, kann sie dort auslesen und aufbewahren.`,
   screensTitle: "Die Bildschirme Ihrer Nachbarn",
   screens:
-    "Sie zeigen nur den Handel mit Ihnen und die Summen der Gemeinschaft. Bei nur zwei Haushalten verraten die Summen Ihre Werte.",
+    "Von Ihrer Energie zeigen sie nur den Handel mit Ihnen und die Summen der Gemeinschaft. Sie zeigen auch Ihre Ausfälle und Stimmen. Bei nur zwei Haushalten verraten die Summen Ihre Werte.",
   treasurerTitle: "Die Kassenführung und eine Stellvertretung",
   treasurer: (days) =>
     `Deren Gateways speichern die Daten ${days} Tage lang, damit sich Rechnungen berichtigen lassen. Die Kassenführung hat außerdem Ihren Namen, Ihre Anschrift, Ihre Bankdaten und Ihre Rechnungen.`,

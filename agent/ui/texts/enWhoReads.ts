@@ -10,7 +10,7 @@ export const enWhoReads = {
     `It stores your energy for each interval, your trades and your balance ${days}. This data shows when you are at home. A neighbour who wants to can read it there, and keep it.`,
   screensTitle: "Your neighbours’ screens",
   screens:
-    "They show only their trades with you, and the street’s totals. In a street of two homes, the totals reveal your figures.",
+    "Of your energy, they show only their trades with you, and the street’s totals. They also show your outages and votes. In a street of two homes, the totals reveal your figures.",
   treasurerTitle: "The treasurer and one deputy",
   treasurer: (days: number) =>
     `Their gateways keep the data for ${days} days, so that bills can be corrected. The treasurer also has your name, address, bank details and bills.`,
