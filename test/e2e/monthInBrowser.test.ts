@@ -205,6 +205,10 @@ async function keepBackup(tab: Tab, { directory }: MonthGateway): Promise<void> 
   await tab.does([en.backup.password, PASSWORD], en.backup.make, en.backup.download);
   await tab.saveDownload(directory);
   await tab.page.goBack();
+
+  // The house's ledger begins on the last day of February, so its first bills reach into two months.
+  await tab.sees("Bookkeeping export");
+  assert.is(await tab.page.locator("select#period").inputValue(), `2026-02-28_${MONTH.to}`);
 }
 
 async function printedPages(html: Uint8Array): Promise<number> {

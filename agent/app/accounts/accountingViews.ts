@@ -85,8 +85,11 @@ export type BillsPreview = {
   readonly unread: readonly string[];
   /** The accounts whose new bills would name no recipient. */
   readonly unnamed: readonly string[];
-  /** True if a street's gateway has no bills for the time before, so that it may use their numbers again. */
-  readonly lacksEarlierBills: boolean;
+  /**
+   * The time before the period that this gateway has no bills for, and that the run leaves out. `to` has a time of day
+   * unless it is a midnight. If a street has lost those bills, it would use their numbers again.
+   */
+  readonly unbilledBefore: { readonly from: string; readonly to: string } | null;
   /** Null unless a new bill names a bank account. */
   readonly payee: Payee | null;
   /** True if the GridAdmin has not signed for this gateway as a street's treasurer. */

@@ -102,7 +102,7 @@ async function billsPlan(accounting: Accounting, community: Community, order: Bi
       ...advice,
       lateEnergy: [],
       unread: [],
-      lacksEarlierBills: false,
+      unbilledBefore: null,
       warnings: [...run.drafted.warnings, ...(await runWarnings(community, run.bills)), ...advice.warnings],
       check: { billedCents, ledgerCents: billedCents, billRoundingCents: 0, unbilledWh: 0 },
       allocation: { boughtWh, soldWh, billedBoughtWh: billedWh(false), billedSoldWh: billedWh(true) },

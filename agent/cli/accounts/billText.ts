@@ -114,7 +114,7 @@ function notes(
   {
     unread,
     unnamed,
-    lacksEarlierBills,
+    unbilledBefore,
     otherCents,
     otherPeriods,
     warnings,
@@ -141,8 +141,7 @@ function notes(
     isUnconfirmed === true &&
       "the households' gateways ask for no payment until the GridAdmin has confirmed this one with `edso street treasurer take-over`",
     unnamed.length > 0 && `no recipient is set for ${unnamed.join(", ")}; use ${command}`,
-    lacksEarlierBills &&
-      "this gateway has no bills for the time just before this period; if any were issued, first restore accounts/bills, or their numbers will be used again",
+    unbilledBefore !== null && unbilledNote(unbilledBefore, accounting.kind === "street"),
     bills.some(({ standing }) => standing === "outdated") &&
       `${accounting.kind === "street" ? "figures, recipients or the IBAN" : "figures or recipients"} have changed since the outdated bills were issued; use --correct to replace them; otherwise the next bill settles only the amounts and the tax`,
   ].filter((note) => note !== false);
@@ -157,6 +156,13 @@ export function cancellationNotes(bills: BillsPlan["bills"]): readonly string[] 
         number === null ? "" : `; \`edso books undo bill-${printedNumber(style, number)}\` charges it again`;
       return `account ${account} has a cancelled bill, whose time is not charged${advice}`;
     });
+}
+
+function unbilledNote({ from, to }: NonNullable<BillsPreview["unbilledBefore"]>, isStreet: boolean): string {
+  const note = `this gateway has no bills for the time just before this period; unless that time is already billed, bill it first with --from ${from} --to ${to.replace(" ", "T")}`;
+  return isStreet
+    ? `${note}; if edso has issued bills for it, first restore accounts/bills, or their numbers will be used again`
+    : note;
 }
 
 function lateEnergyNote(late: BillsPreview["lateEnergy"]): string {

@@ -1,6 +1,6 @@
 /** Builds the state that the accounts screens show, and replaces tenant codes. */
 
-import { type Accounting, todayOf } from "../../app/accounts/accounting.ts";
+import { type Accounting, type Days, todayOf } from "../../app/accounts/accounting.ts";
 import type { AccountsOverview } from "../../app/accounts/accountingViews.ts";
 import { issuedNumbering } from "../../app/accounts/bills/numbering.ts";
 import { byAccount, ONLY_OPEN } from "../../app/accounts/books/accountRecords.ts";
@@ -17,6 +17,7 @@ import {
   whyNotCurrent,
   whyNotTreasurer,
 } from "../../app/accounts/street/treasurer.ts";
+import { timeInZone } from "../../app/accounts/timeInZone.ts";
 import { whyClosed } from "../../app/community/community.ts";
 import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
@@ -31,6 +32,9 @@ import { type AgentError, isAgentError } from "../../core/errors.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import { showShortCode } from "../../core/membership/shortCode.ts";
+import type { BillEntry } from "../../core/site/accountSteps.ts";
+import { DAY_MS } from "../../core/units.ts";
+import { dateAt, laterDate } from "../../input/calendar.ts";
 import { refusalOf } from "./accountsError.ts";
 import type { AccountState, AccountsState } from "./accountsViews.ts";
 
@@ -62,14 +66,17 @@ export async function accountsState(accounting: Accounting): Promise<StoredState
   const books = byAccount(records ? await readOpenBooks(accounting, records).catch(orNone) : []);
   const [mailServer = null] = await mailServerView(dataDirectory).then((one) => [one], orNone);
   const accounts = overview.accounts.map(accountStateReader(accounting, banks, books));
+  const entries = [...issued.entries, ...waitingBills];
+  const billedAcrossMonths = accounting.kind === "community" ? [] : periodsAcrossMonths(accounting, entries);
   return withoutDetailsOfOthers({
     ...overview,
     accounts,
+    ...(billedAcrossMonths.length > 0 && { billedAcrossMonths }),
     damage: damage.map(refusalOf),
     currency: settings.currency,
     digits: settings.digits,
     timeZone: settings.timeZone,
-    numbering: await issuedNumbering({ ...issued, entries: [...issued.entries, ...waitingBills] }),
+    numbering: await issuedNumbering({ ...issued, entries }),
     today: todayOf(accounting),
     details: billingDetailsOf(settings, todayOf(accounting)),
     settingChanges: settings.changes,
@@ -101,6 +108,23 @@ export function existingAccount({ recipients }: Accounting, typed: string): Site
   const account = recipients.find((one) => one === typed);
   if (account !== undefined) return account;
   throw new EntryError("ENTRY_INVALID", { field: "account" });
+}
+
+/** Returns the periods of the bills that reach into several months, each once. */
+function periodsAcrossMonths(
+  { settings, intervalMs }: Accounting,
+  entries: readonly BillEntry[],
+): readonly Days[] {
+  const time = timeInZone(settings.timeZone);
+  const periods = [...new Map(entries.map((one) => [`${one.from} ${one.to}`, one])).values()];
+  const start = Math.min(...periods.map(({ from }) => from));
+  const monthOf = (day: string) => day.slice(0, "2027-01".length);
+
+  // After a change of the time zone, bills end some hours from midnight. Only the first ones begin at any hour.
+  const dayOf = (at: number) => dateAt(time, at * intervalMs + (at === start ? 0 : DAY_MS / 2));
+  return periods
+    .map(({ from, to }) => ({ from: dayOf(from), to: dayOf(to) }))
+    .filter(({ from, to }) => monthOf(from) < monthOf(laterDate(to, -1)));
 }
 
 /** Only the treasurer sees the households' details and what they owe. */

@@ -50,6 +50,8 @@ export type AccountState = AccountsOverview["accounts"][number] & {
 
 export type AccountsState = Omit<AccountsOverview, "accounts"> & {
   readonly accounts: readonly AccountState[];
+  /** The periods of a street's or a site's bills that reach into several months. Present only if there are any. */
+  readonly billedAcrossMonths?: readonly { readonly from: string; readonly to: string }[];
   /** Why the issued bills or the records of SEPA files cannot be read, or are not the current ones. */
   readonly damage: readonly JobRefusal[];
   readonly currency: string | null;

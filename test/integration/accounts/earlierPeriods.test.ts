@@ -236,6 +236,23 @@ test("a site's first SEPA file after a restore warns of the files that the backu
     assert.not.match(await warnings(), "backup");
   }));
 
+test("a first run names the earlier time that it leaves out, and the advised run bills its former tenant", () =>
+  withHouse("", async (house) => {
+    await house.ok("site move flat-1 --to 7 --on 2025-12-31 --yes");
+    await house.until("2026-01-02 06:00");
+    const adviceFor = async (period: string) =>
+      /bill it first with (.*)/.exec(
+        (await house.ok(`bill --all ${period} --draft`)).replace(/\n +/g, " "),
+      )?.[1];
+    const advised = (await adviceFor(JANUARY)) ?? "";
+    assert.is(advised, "--from 2025-12-29 --to 2026-01-01");
+    assert.equal([await adviceFor(advised), await adviceFor(DECEMBER)], [undefined, undefined]);
+
+    const bills = await newBills(house, advised, "--all");
+    assert.ok(bills.some(({ account, figures }) => account === "0001" && figures.totalCents > 0));
+    assert.is(await adviceFor(JANUARY), undefined);
+  }));
+
 test.run();
 
 function withHouse(settings: string, act: (house: BilledHouse) => Promise<void>): Promise<void> {

@@ -60,7 +60,10 @@ test("a street gets the same bills, payments, moves and prices", () =>
     await refuseAmbiguous(user, "admin payment --account 0002 --reason x --paid-in", "2026-03-31");
     await changePrices(user);
     const { shown, bills, csv } = await issueBills(user, "2026-03-30", "2026-03-31");
-    assert.match(shown, isCli ? "no bills for the time just before" : '"lacksEarlierBills":true');
+    assert.match(
+      shown,
+      isCli ? "no bills for the time just before" : /"unbilledBefore":\{"from":"[\d-]+","to":"2026-03-30"/,
+    );
     assert.match(shown, isCli ? "no recipient is set for 0002," : '"unnamed":["0002",');
     assert.is(totalCents(bills), await chargedCents(user.api, hourAt("2026-03-30"), hourAt("2026-03-31")));
     assert.equal(bills.map(paidSince), [[-1250], [-123456, 725], [], [], [], []]);

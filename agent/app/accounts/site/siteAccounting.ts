@@ -44,7 +44,16 @@ import { paymentSteps, reversalTexts, siteImportTerms } from "../payments/sitePa
 import { siteTariff } from "./bookkeeper.ts";
 import { issuedEntries, lastIssued } from "./lastIssued.ts";
 import { type OpenAccounts, planSteps } from "./openAccounts.ts";
-import { ALL_TIME, accountsOf, eventsOf, pointName, type SiteAccounts, settledPart } from "./siteAccounts.ts";
+import {
+  ALL_TIME,
+  accountsOf,
+  eventsOf,
+  localText,
+  pointName,
+  type SiteAccounts,
+  settledPart,
+  summariesIn,
+} from "./siteAccounts.ts";
 import { knownAccount, settledWhole } from "./typedValues.ts";
 import { mayLackBills } from "./unusedNumbers.ts";
 
@@ -172,7 +181,7 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
     lateEnergy: await lateEnergyOfSite(run, signed),
     check: { ...check, ledgerCents: check.supplierCents + check.leviesCents + check.tradeRoundingCents },
     unread: unreadIn(siteAccounts, period),
-    lacksEarlierBills: false,
+    unbilledBefore: unbilledBefore(siteAccounts, signed, run),
     ...(await billAdvice(siteAccounting(site), run)),
   };
   const { commit } = planSteps(site, steps, preview, async () => {
@@ -193,6 +202,23 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
     untilIssued: (submitted, onWait) => untilIssued(site, bills, submitted.length, onWait),
   };
   return { preview, commit, bills, onLedger };
+}
+
+/** Returns the time before a site's first bills, if it has energy. No later run adds it. */
+function unbilledBefore(
+  siteAccounts: SiteAccounts,
+  signed: IssuedSeries,
+  { bills, period }: BillPlan,
+): BillsPreview["unbilledBefore"] {
+  const isFirst = signed.entries.every(({ from }) => from >= period.from);
+  if (!isFirst || bills.every(({ standing }) => standing !== "new")) return null;
+
+  const before = settledPart(siteAccounts, { from: ALL_TIME.from, to: period.from });
+  const hasEnergy = summariesIn(siteAccounts, before).some((summary) =>
+    Object.values(summary.tallies()).some(({ sums }) => (sums.metered?.wh ?? 0n) !== 0n),
+  );
+  const from = dateAt(siteAccounts.time, before.from * siteAccounts.genesis.intervalMs);
+  return hasEnergy ? { from, to: localText(siteAccounts, before.to) } : null;
 }
 
 /** @throws BillingError `BILL_LAST_UNKNOWN` if a lost bill may have one of their numbers */

@@ -25,6 +25,7 @@ import { amountOf } from "../bills/ownLines.ts";
 import type { Run } from "../bills/planRun.ts";
 import { alignedPeriod, without } from "../bills/runParts.ts";
 import { type KnownMovements, readAllRecords } from "../books/accountRecords.ts";
+import { localText } from "../site/siteAccounts.ts";
 import { upToCommunity } from "./billedSharing.ts";
 import { owedBalances } from "./owedBalances.ts";
 import { streetMovements } from "./paymentsArchive.ts";
@@ -121,7 +122,7 @@ async function streetOverview(street: StreetAccounts, issued: IssuedSeries): Pro
     .flatMap((one) => without(one, issued.entries))
     .map(({ from, to }) => ({ from: dayOf(from), to: laterDate(dayOf(to - 1), 1) }));
 
-  const settled = { from: dayOf(ledger.base.nextInterval), to: dayOf(state.nextInterval) };
+  const settled = { from: firstHeldDay(street), to: dayOf(state.nextInterval) };
   const waiting = street.waiting.length;
   return {
     kind: "street",
@@ -155,14 +156,6 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
   const { period } = run;
   const bills = run.bills.map(({ standing, bill }) => ({ standing, bill }));
   const advice = await billAdvice(streetAccounting(street), run);
-  const lacksEarlierBills = bills.some(
-    ({ standing, bill: { follows, account, figures } }) =>
-      standing === "new" &&
-      follows === undefined &&
-      figures.openingCents !== 0 &&
-      figures.fromMs === period.from * street.genesis.intervalMs &&
-      !street.issued.some((bill) => bill.account === account && bill.to === period.from),
-  );
 
   // Unlike the bills, the blocks also show the late energy that a home settles with its own supplier.
   const lateInBlocks = run.drafted.periodSums
@@ -179,7 +172,7 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
       lateEnergy: lateEnergyByAccount(lateInBlocks ?? []),
       check: streetCheck(run, street.settings),
       unread: unreadIn(street, households, period),
-      lacksEarlierBills,
+      unbilledBefore: unbilledBefore(street, run),
       isUnconfirmed: await lacksConfirmation(street),
       ...advice,
       warnings: [...communityNotes(run), ...advice.warnings],
@@ -191,6 +184,41 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
     bills,
     onLedger: null,
   };
+}
+
+/** Returns the time without bills from which new bills take their opening balance. */
+function unbilledBefore(
+  street: StreetAccounts,
+  { bills, period }: Run<unknown>,
+): BillsPreview["unbilledBefore"] {
+  const { genesis, time } = street;
+  const earlier = street.issued.filter(({ to }) => to <= period.from);
+  const starts = bills
+    .filter(
+      ({ standing, bill: { follows, figures } }) =>
+        standing === "new" &&
+        follows === undefined &&
+        figures.openingCents !== 0 &&
+        figures.fromMs === period.from * genesis.intervalMs,
+    )
+    .map(({ bill: { account } }) => {
+      const ends = earlier.filter((one) => one.account === account).map(({ to }) => to);
+      // The first run also leaves out the households that have left before it.
+      return Math.max(
+        earlier.length === 0 ? genesis.firstInterval : householdOf(street, account).from,
+        ...ends,
+      );
+    });
+
+  const from = Math.min(...starts);
+  if (from >= period.from) return null;
+  return { from: dateAt(time, from * genesis.intervalMs), to: localText(street, period.from) };
+}
+
+/** Returns the first day that a bill can begin with. Pruning can leave only a part of the day before it. */
+function firstHeldDay({ genesis, time, ledger: { base } }: StreetAccounts): string {
+  const dayOf = (interval: number) => dateAt(time, interval * genesis.intervalMs);
+  return base.height === 0 ? dayOf(base.nextInterval) : laterDate(dayOf(base.nextInterval - 1), 1);
 }
 
 function communityNotes({ bills }: Run<unknown>): readonly string[] {

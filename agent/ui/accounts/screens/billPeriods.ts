@@ -3,7 +3,7 @@
 import type { Days } from "../../../app/accounts/accounting.ts";
 import type { AccountState, AccountsState } from "../../../web/accounts/accountsViews.ts";
 
-type Calendar = Pick<AccountsState, "settled" | "unbillable">;
+type Calendar = Pick<AccountsState, "settled" | "unbillable" | "billedAcrossMonths">;
 
 /** Returns every month that the ledger has settled to its end, or else the parts of it that can be billed, newest first. */
 export function billableMonths(accounts: Calendar): readonly Days[] {
@@ -12,6 +12,23 @@ export function billableMonths(accounts: Calendar): readonly Days[] {
   for (let to = firstOfMonth(settled.to, 0); to > settled.from; to = firstOfMonth(to, -1))
     months.push(...billableParts({ from: firstOfMonth(to, -1), to }, accounts));
   return months;
+}
+
+/** Returns the billable months, newest first. Months that share a bill are one period, because a run cannot divide it. */
+export function billablePeriods(accounts: Calendar): readonly Days[] {
+  return joinedMonths(accounts, accounts.billedAcrossMonths ?? []);
+}
+
+/**
+ * Returns the period from the first billable day to the end of the newest month, if it has several months and no bill
+ * is issued yet. A community needs none, because its first run also bills the earlier months.
+ */
+export function firstPeriod(state: Calendar & Pick<AccountsState, "kind" | "accounts">): Days | undefined {
+  const hasBills = state.billedAcrossMonths || state.accounts.some(({ billedTo }) => billedTo !== null);
+  if (state.kind === "community" || hasBills) return undefined;
+
+  const [whole] = joinedMonths(state, [state.settled]);
+  return whole?.from === billableMonths(state)[0]?.from ? undefined : whole;
 }
 
 /** Returns the parts of a period that can be billed, newest first. Each has at least one settled day. */
@@ -35,6 +52,25 @@ export function lacksBill(
 
 export function isWholeMonth({ from, to }: Days): boolean {
   return from === firstOfMonth(from, 0) && to === firstOfMonth(from, 1);
+}
+
+/** Returns the billable months, and joins each with the next one if one of the periods reaches into both. */
+function joinedMonths(accounts: Calendar, periods: readonly Days[]): readonly Days[] {
+  const joined: Days[] = [];
+  for (const month of billableMonths(accounts)) {
+    const next = joined.at(-1);
+    const across = periods.filter(({ from, to }) => from < month.to && month.to < to);
+    if (next?.from !== month.to || across.length === 0) {
+      joined.push(month);
+      continue;
+    }
+
+    // The oldest month begins with the accounts, unless a bill begins earlier.
+    const [earliest] = [accounts.settled.from, ...across.map(({ from }) => from)].sort();
+    const [, from = month.from] = [earliest, month.from].sort();
+    joined[joined.length - 1] = { from, to: next.to };
+  }
+  return joined;
 }
 
 function firstOfMonth(day: string, later: number): string {

@@ -1,7 +1,7 @@
 /** The Bills screen: the preview of a period's bills, issuing and correcting them, and their files. */
 
 import type { VNode } from "preact";
-import { useContext, useLayoutEffect } from "preact/hooks";
+import { useContext, useLayoutEffect, useState } from "preact/hooks";
 import type { LateEnergy } from "../../../api/printed/bills.ts";
 import type { Days } from "../../../app/accounts/accounting.ts";
 import type { BillsPreview } from "../../../app/accounts/accountingViews.ts";
@@ -25,7 +25,7 @@ import { ChangeForm, Confirmation, useChangeFields } from "../forms.tsx";
 import { progress } from "../jobs.ts";
 import { accountText, billNumber, dayAfter, dueText, homeText, money, periodText, t } from "../messages.ts";
 import { Warnings } from "../warnings.tsx";
-import { billableMonths, billableParts } from "./billPeriods.ts";
+import { billableParts, billablePeriods, firstPeriod } from "./billPeriods.ts";
 import { allocationText, checkText, standingText } from "./billTexts.ts";
 import { CancelledBills, Differences, offersCorrection } from "./differences.tsx";
 import { Doubts } from "./doubts.tsx";
@@ -46,16 +46,19 @@ export function Bills({ accounts, item }: ScreenProps): VNode {
 function PeriodBills({ accounts }: AccountsProps): VNode {
   const actions = useContext(Actions);
   const open = actions.reviewOf("bills");
-  const months = billableMonths(accounts);
+  // The first period stays chosen once its bills are issued, so that the screen offers all their files.
+  const [first] = useState(() => firstPeriod(accounts));
+  const offered = [...(first ? [first] : []), ...billablePeriods(accounts)];
+  const periods = new Map(offered.map((one) => [`${one.from}_${one.to}`, one]));
   const [proposed] = billableParts(accounts.settled, accounts);
   const { values, bind } = useChangeFields({
-    period: months[0]?.from ?? OTHER,
+    period: [...periods.keys()][0] ?? OTHER,
     from: proposed?.from ?? "",
     last: proposed ? dayAfter(proposed.to, -1) : "",
   });
-  const month = months.find((one) => one.from === values.period);
+  const chosen = periods.get(values.period);
   const review = (corrects: boolean) => {
-    const days = month ?? { from: values.from, to: values.last && dayAfter(values.last) };
+    const days = chosen ?? { from: values.from, to: values.last && dayAfter(values.last) };
     actions.review({ kind: "bills", days, corrects });
   };
   // The form then shows the corrected period, so that the buttons after a refusal repeat that run.
@@ -65,8 +68,9 @@ function PeriodBills({ accounts }: AccountsProps): VNode {
     bind("last").onChange(dayAfter(days.to, -1));
     actions.review({ kind: "bills", days, corrects: true });
   };
-  useCurrentPreview(accounts, month);
-  const options = months.map((one): Option => [one.from, periodText(one)]);
+  useCurrentPreview(accounts, chosen);
+  const options = [...periods].map(([key, one]): Option => [key, periodText(one)]);
+  const isFirstRun = first !== undefined && chosen === first && firstPeriod(accounts) !== undefined;
   return (
     <>
       <Head title={t.tabs.bills} />
@@ -74,17 +78,22 @@ function PeriodBills({ accounts }: AccountsProps): VNode {
         <p class="quiet">{t.bills.unbillable(accounts.unbillable.map(periodText).join(", "))}</p>
       )}
       {!proposed && <p class="notice">{t.bills.noDay}</p>}
-      <ChangeForm submitText={!month && !open && t.bills.preview} onSubmit={() => review(false)}>
+      <ChangeForm submitText={!chosen && !open && t.bills.preview} onSubmit={() => review(false)}>
         <div class="fields">
           <Select
             {...bind("period")}
             label={t.bills.period}
             options={[...options, [OTHER, t.bills.otherPeriod]]}
           />
-          {!month && <Field {...bind("from")} label={t.bills.firstDay} type="date" />}
-          {!month && <Field {...bind("last")} label={t.bills.lastDay} type="date" />}
+          {!chosen && <Field {...bind("from")} label={t.bills.firstDay} type="date" />}
+          {!chosen && <Field {...bind("last")} label={t.bills.lastDay} type="date" />}
         </div>
       </ChangeForm>
+      {isFirstRun && (
+        <p class="notice">
+          {t.bills.firstRun} {accounts.kind === "street" && t.bills.restoreFirst}
+        </p>
+      )}
       {actions.refusal.value?.code === "BILL_FILE_LOST" && <CorrectButton onClick={() => review(true)} />}
       <div>
         {open && <Differences open={open} onCorrect={correct} />}
@@ -95,11 +104,11 @@ function PeriodBills({ accounts }: AccountsProps): VNode {
   );
 }
 
-/** Opens the preview of the chosen month, and updates a preview once its bills are issued. */
-function useCurrentPreview(accounts: AccountsState, month: Days | undefined): void {
+/** Opens the preview of the chosen period, and updates a preview once its bills are issued. */
+function useCurrentPreview(accounts: AccountsState, days: Days | undefined): void {
   const actions = useContext(Actions);
-  const review = () => month && actions.review({ kind: "bills", days: month, corrects: false });
-  useLayoutEffect(review, [month?.from]);
+  const review = () => days && actions.review({ kind: "bills", days, corrects: false });
+  useLayoutEffect(review, [days?.from, days?.to]);
   useLayoutEffect(() => {
     const open = actions.reviewOf("bills");
     if (actions.refusal.value !== null || progress.value !== null) return;
@@ -118,7 +127,7 @@ async function replan(actions: ScreenActions, open: OpenReview, change: ChangeRe
 
 function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview<"bills"> }): VNode | null {
   const actions = useContext(Actions);
-  const { bills, doubts, check, allocation, unread, unnamed, lacksEarlierBills } = open.preview;
+  const { bills, doubts, check, allocation, unread, unnamed, unbilledBefore } = open.preview;
   if (bills.length === 0) return doubts.length > 0 ? null : <p class="quiet">{t.bills.none}</p>;
   const count = (wanted: Bill["standing"]) => bills.filter(({ standing }) => standing === wanted).length;
   const drafts = count("new");
@@ -131,7 +140,12 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
       {open.preview.payee && <PayeeNote {...open.preview.payee} />}
       {unread.length > 0 && <p class="notice">{t.bills.unread(unread.map(homeText).join(", "))}</p>}
       {unnamed.length > 0 && <p class="notice">{t.bills.unnamed(unnamed.join(", "))}</p>}
-      {lacksEarlierBills && <p class="notice bad">{t.bills.lacksEarlier}</p>}
+      {unbilledBefore && (
+        <p class="notice bad">
+          {t.bills.lacksEarlier(periodText(unbilledBefore))}{" "}
+          {accounts.kind === "street" && t.bills.restoreFirst}
+        </p>
+      )}
       <Notes {...open} />
       {mayReplace && <ReplaceButton {...open} />}
       {drafts > 0 &&

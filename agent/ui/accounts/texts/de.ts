@@ -234,8 +234,12 @@ export const de: Texts = {
     standings: { waiting: "wartet auf Bestätigung", issued: "ausgestellt", outdated: "veraltet" },
     corrects: (number) => `ersetzt Nr. ${number}`,
     unnamed: (accounts) => `Für ${accounts} ist kein Empfänger eingetragen.`,
-    lacksEarlier:
-      "Dieses Gateway hat keine Rechnungen für die Zeit direkt vor diesem Zeitraum. Falls welche ausgestellt wurden, stellen Sie sie zuerst aus einer Sicherung wieder her. Sonst werden ihre Nummern erneut vergeben.",
+    firstRun:
+      "Dieses Gateway hat noch keine Rechnungen. Der Zeitraum beginnt deshalb mit dem ersten Tag, der sich abrechnen lässt. Falls ein Teil dieser Zeit schon abgerechnet ist, wählen Sie einen späteren Zeitraum.",
+    lacksEarlier: (days) =>
+      `Dieses Gateway hat keine Rechnungen für die Zeit direkt vor diesem Zeitraum: ${days}. Falls diese Zeit noch nicht abgerechnet ist, wählen Sie „Anderer Zeitraum“ und rechnen Sie sie zuerst ab.`,
+    restoreFirst:
+      "Falls edso für diese Zeit schon Rechnungen ausgestellt hat, stellen Sie diese zuerst aus einer Sicherung wieder her. Sonst werden ihre Nummern erneut vergeben.",
     late: (consumed, generated, accounts) =>
       `${consumed} Verbrauch und ${generated} Erzeugung wurden nachträglich abgerechnet. Betroffen: ${accounts}.`,
     unread: (names) =>

@@ -205,8 +205,12 @@ export const en = {
     standings: { waiting: "waiting for confirmation", issued: "issued", outdated: "outdated" },
     corrects: (number: string) => `replaces no. ${number}`,
     unnamed: (accounts: string) => `No recipient is set for ${accounts}.`,
-    lacksEarlier:
-      "This gateway has no bills for the time just before this period. If any were issued, restore them from a backup first, or their numbers will be used again.",
+    firstRun:
+      "This gateway has no bills yet, so the period begins with the first day that can be billed. If some of that time is already billed, choose a later period.",
+    lacksEarlier: (days: string) =>
+      `This gateway has no bills for the time just before this period: ${days}. Unless that time is already billed, choose “Another period” and bill it first.`,
+    restoreFirst:
+      "If edso has already issued bills for that time, restore them from a backup first, or their numbers will be used again.",
     late: (consumed: string, generated: string, accounts: string) =>
       `${consumed} of consumption and ${generated} of generation were settled late. This concerns: ${accounts}.`,
     unread: (names: string) =>

@@ -4,6 +4,8 @@ import * as assert from "uvu/assert";
 import {
   billableMonths,
   billableParts,
+  billablePeriods,
+  firstPeriod,
   lacksBill,
 } from "../../../../agent/ui/accounts/screens/billPeriods.ts";
 
@@ -19,6 +21,31 @@ test("no proposal contains a day on which the street was a community", () => {
   const accounts = { settled: days("01-04", "03-10"), unbillable };
   assert.equal(billableMonths(accounts), [days("02-22", "03-01"), days("02-06", "02-20")]);
   assert.equal(billableParts(accounts.settled, accounts)[0], days("02-22", "03-10"));
+});
+
+test("the first run of a street or a site is proposed from the first billable day", () => {
+  const accounts = [{ billedTo: null }];
+  const proposed = (more) =>
+    firstPeriod({ kind: "site", settled: days("01-04", "04-10"), accounts, ...more });
+  assert.equal(proposed({}), days("01-04", "04-01"));
+  assert.equal(proposed({ kind: "street", unbillable: [days("01-20", "02-06")] }), days("02-06", "04-01"));
+  for (const more of [
+    { kind: "community" },
+    { settled: days("03-04", "04-10") },
+    { settled: days("04-04", "04-10") },
+    { accounts: [...accounts, { billedTo: "2027-02-01" }] },
+    { billedAcrossMonths: [days("01-04", "03-01")] },
+  ])
+    assert.is(proposed(more), undefined, JSON.stringify(more));
+});
+
+test("months that share a bill are offered as one period, which contains the whole bill", () => {
+  const offered = (...billedAcrossMonths) =>
+    billablePeriods({ settled: days("01-04", "04-10"), billedAcrossMonths });
+  assert.equal(offered(), [days("03-01", "04-01"), days("02-01", "03-01"), days("01-01", "02-01")]);
+  assert.equal(offered(days("01-04", "04-01")), [days("01-04", "04-01")]);
+  assert.equal(offered(days("01-01", "03-01")), [days("03-01", "04-01"), days("01-01", "03-01")]);
+  assert.equal(offered(days("02-10", "03-05")), [days("02-01", "04-01"), days("01-01", "02-01")]);
 });
 
 test("an account lacks a month's bill only if it held a home in that month", () => {

@@ -133,7 +133,7 @@ test("the first run also bills the earlier months, and its totals are those of i
     const { bills, preview } = await planBills(MARCH);
     assert.equal(startsOf(bills), ["01-15", "01-15", "02-01", "02-01", "03-01", "03-01"]);
     assert.equal(preview.check, { billedCents: 100, ledgerCents: 100, billRoundingCents: 0, unbilledWh: 0 });
-    assert.equal([preview.warnings, preview.lacksEarlierBills], [[], false]);
+    assert.equal([preview.warnings, preview.unbilledBefore], [[], null]);
     const { allocation } = (await planBills(MARCH, BUYER)).preview;
     assert.equal(allocation, { boughtWh: 10_000, soldWh: 10_000, billedBoughtWh: 10_000, billedSoldWh: 0 });
   }));

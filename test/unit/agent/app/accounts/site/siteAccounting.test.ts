@@ -124,7 +124,7 @@ test("a plan compares the bills with the ledger, and lists the items of each bil
     const keeper = { place: site.keeper.place, states: () => site.keeper.states(), splitAt: (same) => same };
     const accounting = await open({ keeper, siteAccounts: { ...site.siteAccounts, summaries } });
     const { preview, onLedger } = await accounting.planBills(ORDER);
-    assert.equal([preview.check.ledgerCents, preview.lacksEarlierBills], [601, false]);
+    assert.equal([preview.check.ledgerCents, preview.unbilledBefore], [601, null]);
     const pointsIn = (index) => ["flat-1", "flat-2"].filter((name) => onLedger.itemsOf(index).includes(name));
     assert.equal([pointsIn(0), pointsIn(1)], [["flat-1"], ["flat-2"]]);
   }));

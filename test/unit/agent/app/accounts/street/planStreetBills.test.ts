@@ -36,6 +36,7 @@ const UNEVEN = {
   ),
 };
 
+const dates = (from, to) => ({ from: `2027-01-0${from}`, to: `2027-01-0${to}` });
 const accountingOf = async (directory, plan) => streetAccounting(await inventedStreet(directory, plan));
 
 /** Plans a run. `rows` has the standing, the account, the first day and the total of each bill. */
@@ -123,30 +124,41 @@ testInDirectory(
     const plan = { blocks: [USUAL, USUAL, UNEVEN] };
     await issue(directory, plan, days(1, 2));
     const { rows, preview } = await planned(directory, plan, days(3, 4), { named: ["oak"] });
-    assert.equal([rows, preview.lacksEarlierBills], [["new 0001 2 30", "new 0001 3 11"], false]);
+    assert.equal([rows, preview.unbilledBefore], [["new 0001 2 30", "new 0001 3 11"], null]);
   },
 );
 
 testInDirectory(
   "a first bill that opens with a balance is pointed out until it is issued",
   async (directory) => {
-    const lacks = async (period) => (await planned(directory, { blocks }, period)).preview.lacksEarlierBills;
-    assert.equal([await lacks(days(1, 2)), await lacks(days(2, 3))], [false, true]);
+    const lacks = async (period) => (await planned(directory, { blocks }, period)).preview.unbilledBefore;
+    assert.equal([await lacks(days(1, 2)), await lacks(days(2, 3))], [null, dates(1, 2)]);
     await issue(directory, { blocks }, days(2, 3));
-    assert.equal([await lacks(days(2, 3)), await lacks(days(3, 4))], [false, false]);
+    assert.equal([await lacks(days(2, 3)), await lacks(days(3, 4))], [null, null]);
   },
 );
+
+testInDirectory("the accounts of a pruned street begin with its first whole day", async (directory) => {
+  const street = await inventedStreet(directory, { blocks });
+  const firstDay = async (hour) => {
+    const base = { ...street.ledger.base, height: 1, nextInterval: day(2) * 24 + hour };
+    const genesis = { ...street.genesis, intervalMs: DAY_MS / 24 };
+    const pruned = { ...street, genesis, households: [], ledger: { ...street.ledger, base } };
+    return (await streetAccounting(pruned).overview()).settled.from;
+  };
+  assert.equal([await firstDay(0), await firstDay(5)], ["2027-01-02", "2027-01-03"]);
+});
 
 testInDirectory(
   "a lost bill counts as the previous one only for its own account and end",
   async (directory) => {
     const lacks = async (account, period) => {
       await writeFiles(directory, billFiles([{ account, isLost: true }]));
-      return (await planned(directory, { blocks }, period, { named: ["oak"] })).preview.lacksEarlierBills;
+      return (await planned(directory, { blocks }, period, { named: ["oak"] })).preview.unbilledBefore;
     };
-    assert.is(await lacks("0001", days(2, 3)), false);
-    assert.is(await lacks("0002", days(2, 3)), true);
-    assert.is(await lacks("0001", days(3, 4)), true);
+    assert.is(await lacks("0001", days(2, 3)), null);
+    assert.equal(await lacks("0002", days(2, 3)), dates(1, 2));
+    assert.equal(await lacks("0001", days(3, 4)), dates(2, 3));
   },
 );
 
