@@ -21,10 +21,11 @@
  */
 import { dsoOf } from "../../core/consensus/candidates.ts";
 import type { InstanceState } from "../../core/consensus/instanceState.ts";
-import { longestRoundMs, standstillWaitMs } from "../../core/consensus/timing.ts";
+import { graceMs, longestRoundMs, standstillWaitMs } from "../../core/consensus/timing.ts";
 import { contextOfNext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
+import { intervalEndMs } from "../../core/metering/interval.ts";
 import type { Height, IntervalIndex } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -202,8 +203,13 @@ export class Standstill {
 
   /** Records that a gateway has no further readings up to an interval. */
   noteDelivered(gateway: MemberId, through: IntervalIndex): void {
+    const { context, clock } = this.#modules;
+    const { intervalMs } = context.genesis;
     const wait = this.#waitFor(gateway);
-    wait.deliveredThrough = Math.max(wait.deliveredThrough, through);
+
+    // Readings from now on arrive by gossip. A new wait in each interval would keep restarting a round of that length.
+    const isCurrent = clock.nowMs() < intervalEndMs(through, intervalMs) + graceMs(intervalMs) + intervalMs;
+    wait.deliveredThrough = isCurrent ? Number.POSITIVE_INFINITY : Math.max(wait.deliveredThrough, through);
   }
 
   /** Returns what the street was waiting for at the last check, or null. */

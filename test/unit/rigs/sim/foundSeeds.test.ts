@@ -11,6 +11,7 @@ for (const [mode, seed, shows] of [
   ["liveness", 700000435, "a twin may receive the other twin's vote"],
   ["liveness", 55450080, "a new key compares its first sample with the registers that it inherits"],
   ["liveness", 808953875, "a gateway that leaves a round first does not wait again as the next DSO"],
+  ["liveness", 127128602, "a home without readings does not postpone a round in every interval"],
 ] as const)
   test(shows, () => assert.equal(runSeed(specOf({ mode, members: null, byzantine: null }, seed)).faults, []));
 

@@ -57,7 +57,8 @@ function gateway({ homes = 4, overdueMs = 200 * INTERVAL_MS } = {}) {
     world.instance = { ...world.instance, round, roundOfVoter, keeper: { voters: voted } };
     standstill.wake();
   };
-  return { standstill, clock, links, world, candidates, self, last, enterRound };
+  const { nextInterval } = ledger.state;
+  return { standstill, clock, links, world, candidates, self, last, enterRound, nextInterval };
 }
 
 test("lasts ten minutes, or two intervals if those are shorter", () => {
@@ -121,6 +122,20 @@ test("begins again after a lost quorum, but not after this gateway has left a ro
 
   assert.is(await leftAfter(2 * WAIT_MS), WAIT_MS / 2);
   assert.is(await leftAfter(2 * WAIT_MS + 2 * ROUND_MS), WAIT_MS);
+});
+
+test("does not wait again in each new interval for a home that has no readings up to now", async () => {
+  const awaitedAfter = async (overdue: number) => {
+    const { standstill, clock, last, nextInterval } = gateway({ overdueMs: overdue * INTERVAL_MS });
+    standstill.startHeight();
+    standstill.noteDelivered(last, nextInterval + 2);
+    await clock.advance(INTERVAL_MS / 2);
+    return standstill.wait()?.gateways.map(({ id }) => id === last);
+  };
+
+  // A fourth interval becomes due in the first case, and was due already in the second.
+  assert.is(await awaitedAfter(2.75), undefined);
+  assert.equal(await awaitedAfter(3.25), [true]);
 });
 
 test("gives a silent DSO its ten minutes and no more, and names it", () => {
