@@ -17,7 +17,8 @@ import { AppError } from "../failures/appError.ts";
 import { progressOnLedger, type StreetNow } from "../founding/invitations/admissions.ts";
 
 /** Why the web UI does not reset a gateway. `edso reset` refuses only for the unsaved key, and for unsent readings. */
-export type ResetObstacle = "site" | "settings-elsewhere" | "unsaved-key" | "only-home" | "member";
+export type ResetObstacle =
+  "site" | "settings-elsewhere" | "unsaved-key" | "community" | "only-home" | "member";
 
 /**
  * What the owner has to confirm, because the gateway cannot find it out. A street no longer talks to a gateway that it
@@ -83,13 +84,14 @@ function obstacleOf(facts: ResetFacts, isMember: boolean): ResetObstacle | null 
   if (keepsSiteAccounts(dataDirectory) || status.points !== undefined) return "site";
   if (!ownsSettings) return "settings-elsewhere";
   if (hasUnsavedKey) return "unsaved-key";
+  // A handover of the street's accounts leaves a community's behind, and the neighbours delete a former member's backup.
+  if (keepsCommunity(dataDirectory)) return "community";
   if (!isMember) return null;
   if (neighbours.length === 0) return "only-home";
   return neighbours.some(({ state }) => state !== "away") ? "member" : null;
 }
 
 async function keepsAccounts({ dataDirectory, state, self, status }: ResetFacts): Promise<boolean> {
-  if (keepsCommunity(dataDirectory)) return true;
   if (state.treasurer) return state.treasurer.gateway === self;
   return (await readIssuedBills(dataDirectory, status.microgrid.chainId as Hash)).length > 0;
 }

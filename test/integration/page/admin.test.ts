@@ -152,6 +152,10 @@ test("a reset needs the password and the name, and a membership that has ended o
       await writeFile(join(data, "grid-admin.sealed"), "key");
       assert.is((await owner.get<{ obstacle: string }>("reset")).obstacle, "unsaved-key");
       await rm(join(data, "grid-admin.sealed"));
+      await mkdir(join(data, "community/accounts"), { recursive: true });
+      await writeFile(join(data, "community/accounts/community.json"), "{}");
+      assert.is(await owner.reset({ ...asked, doubts: ["accounts"] }), "RESET_REFUSED");
+      await writeFile(join(data, "community/accounts/handed-over"), "");
       assert.not(existsSync(join(data, "reset-asked")));
       assert.is(await owner.reset(asked), null);
       assert.ok(existsSync(join(data, "reset-asked")));

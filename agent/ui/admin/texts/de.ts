@@ -147,6 +147,7 @@ export const de: typeof en = {
       site: "Es gehört zu einem Gebäude. Erfassen Sie einen Mieterwechsel stattdessen unter „Salden“.",
       "settings-elsewhere": "Seine Einstellungen liegen in einer Datei, die diese Seite nicht löschen kann. Bitten Sie Ihren Installationsbetrieb, es zurückzusetzen.",
       "unsaved-key": "Es hat die einzige Kopie des Admin-Schlüssels. Speichern Sie die Schlüsseldatei zuerst in der Einrichtung.",
+      community: "Es führt die Abrechnung der Energiegemeinschaft, mit den Mitgliedern und den ausgestellten Rechnungen. Bitten Sie die Kassenführung oder Ihren Installationsbetrieb, sie zuerst auf ein anderes Gateway oder einen Computer zu verlegen.",
       "only-home": "Nur dieses Gateway hat die Messwerte der Gemeinschaft, auch die noch nicht abgerechneten. Laden Sie zuerst einen weiteren Haushalt ein.",
       member: "Dieser Haushalt ist noch Mitglied, und seine Messwerte werden noch abgerechnet. Bitten Sie die Verwaltung, zuerst den Auszug zu signieren, und lassen Sie das Gateway eingeschaltet.",
     },

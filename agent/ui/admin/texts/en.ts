@@ -150,6 +150,7 @@ export const en = {
       site: "It belongs to a building. Record a tenant’s move under Balances instead.",
       "settings-elsewhere": "Its settings are in a file that this page cannot delete. Ask your installer to reset it.",
       "unsaved-key": "It has the only copy of the street’s admin key. Save the key file in the setup wizard first.",
+      community: "It keeps the accounts of the registered community, with the members and the issued bills. Ask the treasurer or your installer to move them to another gateway or computer first.",
       "only-home": "It has the street’s only ledger, with all readings that are not billed yet. Invite another home first.",
       member: "This home is still a member, and its readings are still being settled. Ask the administrator to move it out first, and leave the gateway on.",
     },
