@@ -170,7 +170,7 @@ export const de: Texts = {
     admitted: (name) => `${name} wurde hinzugefügt.`,
     unreached: "Kein anderer Haushalt ist erreichbar",
     unreachedText:
-      "In den ersten Minuten nach dem Beitritt ist das normal. Prüfen Sie andernfalls, ob die anderen Gateways eingeschaltet und alle Haushalte online sind. Bei getrennten Routern muss mindestens ein Haushalt Verbindungen auf TCP-Port 4001 annehmen, oder die Gemeinschaft braucht ein Relay.",
+      "In den ersten Minuten nach dem Beitritt ist das normal. Prüfen Sie andernfalls, ob die anderen Gateways eingeschaltet und alle Haushalte online sind. Bei getrennten Routern braucht die Gemeinschaft automatische Verbindungen, ein Relay oder einen Haushalt, der Verbindungen auf TCP-Port 4001 annimmt.",
     noAgentText:
       "Wenn es länger dauert, führen Sie auf dem Gateway „sudo edso doctor“ aus, ohne den Dienst „edso start“.",
     admitName: "Haushalt",

@@ -162,7 +162,7 @@ export const en = {
     admitted: (name: string) => `${name} has been added.`,
     unreached: "No other home can be reached",
     unreachedText:
-      "This is normal for a few minutes after joining. If it lasts, check that the other gateways are on and that each home is online. Between different routers, at least one home must accept connections on TCP port 4001, or the street needs a relay.",
+      "This is normal for a few minutes after joining. If it lasts, check that the other gateways are on and that each home is online. Between different routers, the street needs automatic connections, a relay, or a home that accepts connections on TCP port 4001.",
     noAgentText:
       "If it takes longer, run “sudo edso doctor” on the gateway. Without the service, run “edso start”.",
     admitName: "Home",

@@ -102,7 +102,7 @@ export const enProblems: ProblemTexts = {
   newerBackup: { title: "Your neighbours have a different backup of this gateway", means: "Another SD card made it, and it has changes that this gateway lacks. Your gateway does not replace it, so it makes no new backups.", action: "Switch off the old gateway if it still runs. Then restore the neighbours’ backup, or create a new backup code to keep this gateway as it is." },
   billingBlocks: { title: "Older readings for the bills have no second copy", means: "The treasurer’s gateway and its deputy should both keep them, but one of the two has not fetched them all.", action: "Leave both gateways switched on. If this lasts for more than a day, ask your installer." },
   noPrices: { title: "No prices are set", means: "Your energy is billed later, at the next prices.", action: PRICES },
-  pricesEnding: { title: "Your street’s prices expire soon", means: "They end within two weeks. After that, bills wait for new prices.", action: PRICES },
+  pricesEnding: { title: "Your street’s prices expire soon", means: "They end within two weeks. By default, the old prices then continue, but their hours may no longer be right.", action: PRICES },
   priceService: { title: "Market prices cannot be fetched", means: "The price service gives no usable answer. Your gateway keeps trying.", action: INTERNET },
   marketPrices: { title: "Market prices have not been published", means: "Your street’s weekly prices apply wherever market prices are missing.", action: ADMIN },
   noBackupCode: { title: "Your gateway does not back itself up", means: "It cannot encrypt a copy, because it has no backup code.", action: "Create a code under Backup, and write it down." },
