@@ -3,7 +3,6 @@
  * reading.
  */
 
-import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { clockNoteFiles } from "../adapters/clock/clockNoteFiles.ts";
 import { countPending, openOutbox, readLastRelease } from "../adapters/journal/fileOutbox.ts";
@@ -30,7 +29,7 @@ import type { Config } from "../config/settings/schema.ts";
 import { changeFile } from "../config/stored/changeFile.ts";
 import { mismatchReportsFile } from "../config/stored/mismatchReportsFile.ts";
 import { neighboursNoteFile } from "../config/stored/neighboursNoteFile.ts";
-import { OwnerFiles } from "../config/stored/ownerFiles.ts";
+import { keepsProfile } from "../config/stored/ownerFiles.ts";
 import { METER_SERIES_FILE } from "../config/stored/seriesFiles.ts";
 import { isAgentError } from "../core/errors.ts";
 import { replaceDurably } from "../files/durableFile.ts";
@@ -153,7 +152,7 @@ function openRings(dataDirectory: string, settings: Config["profile"], closers: 
     profileRing(join(dataDirectory, "profile"), settings),
   );
   closers.push(write);
-  const isAllowed = async () => (await new OwnerFiles(dataDirectory, randomBytes).choices()).keepsProfile;
+  const isAllowed = async () => keepsProfile(dataDirectory);
   return {
     frames,
     profile: { store: allowedProfile(profile, isAllowed), everySeconds: settings.everySeconds },

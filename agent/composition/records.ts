@@ -2,7 +2,6 @@
  * Assembles the records service's dependencies from a data directory and a node, and the tools for readers.
  * This file is loaded only when one of them is needed.
  */
-import { randomBytes } from "node:crypto";
 import { join, resolve } from "node:path";
 import { systemClock } from "../adapters/clock/systemClock.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
@@ -18,7 +17,7 @@ import { connectAsReader, recordChannel } from "../adapters/transport/records/re
 import type { GatewayVisitorAccess } from "../adapters/transport/visits/gatewayVisitorAccess.ts";
 import type { VisitModules } from "../adapters/transport/visits/visitors.ts";
 import type { Config } from "../config/settings/schema.ts";
-import { OwnerFiles } from "../config/stored/ownerFiles.ts";
+import { keepsProfile } from "../config/stored/ownerFiles.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { chainIdOf } from "../core/membership/genesis.ts";
 import { readInputFile } from "../files/inputFile.ts";
@@ -63,7 +62,7 @@ export async function openRecordsIo(
     recordsSecret,
     roomBytes: records.maxMebibytes * MIB,
     makesRecords: records.make,
-    isProfileWanted: async () => (await new OwnerFiles(dataDirectory, randomBytes).choices()).keepsProfile,
+    isProfileWanted: async () => keepsProfile(dataDirectory),
     forgetProfile: ({ from, to }) =>
       deleteProfileDays(join(dataDirectory, "profile"), from * 1_000, to * 1_000),
   };

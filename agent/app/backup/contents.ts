@@ -19,6 +19,7 @@ import { BANK_IMPORTS_FILE } from "../../config/stored/bankImportsFile.ts";
 import { BILL_TEXTS_FILE } from "../../config/stored/billTextsFile.ts";
 import { notedHeight } from "../../config/stored/neighboursNoteFile.ts";
 import { ENROLMENT_FILE_NAME } from "../../config/stored/ownEnrolment.ts";
+import { keepsProfile, NO_PROFILE_PATH } from "../../config/stored/ownerFiles.ts";
 import { TENANTS_FILE } from "../../config/stored/tenantsFile.ts";
 import { bytes, decode, encode, list, text, tuple } from "../../core/codec.ts";
 import { MAX_ENROLMENT_BYTES } from "../../core/membership/enrolment.ts";
@@ -55,7 +56,7 @@ const MAX_NAME_CHARACTERS = 64;
 const AT = " at ";
 /** The only paths that a backup may contain, so that a restore cannot write anywhere else. */
 const PATH = new RegExp(
-  `^((edso|bill)\\.yaml|accounts/(revisions|tenants|bank-details|bank-imports|bill-texts)\\.json|genesis\\.cbor|enrolment\\.cbor|owner/((gateway|certificate)\\.pem|reports)|${KEYS_DIRECTORY}/[a-z]+(-\\d+)?\\.key|${DEFINITIONS_DIRECTORY}/[^/\\0]+\\.[yY][aA]?[mM][lL])$`,
+  `^((edso|bill)\\.yaml|accounts/(revisions|tenants|bank-details|bank-imports|bill-texts)\\.json|genesis\\.cbor|enrolment\\.cbor|owner/((gateway|certificate)\\.pem|reports|no-profile)|${KEYS_DIRECTORY}/[a-z]+(-\\d+)?\\.key|${DEFINITIONS_DIRECTORY}/[^/\\0]+\\.[yY][aA]?[mM][lL])$`,
 );
 
 /** One file, with its path relative to the data directory. */
@@ -103,6 +104,10 @@ export async function gatherFiles(configFile: string, config: Config): Promise<r
     const content = await readInputFile(path, maxBytes).catch((error) => absent(error, name));
     if (content !== null) files.push([name, content]);
   }
+
+  // Release 0.5.0 stored this refusal only beside the password.
+  if (!keepsProfile(dataDirectory) && !files.some(([name]) => name === NO_PROFILE_PATH))
+    files.push([NO_PROFILE_PATH, new Uint8Array()]);
   return files;
 }
 

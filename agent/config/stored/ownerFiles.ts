@@ -26,6 +26,9 @@ const KEY_BYTES = 24;
 /** Size limit for these files, far above their real size. */
 const MAX_FILE_BYTES = 8_388_608;
 const CHOICES_FILE = "choices.json";
+/** Exists while the owner refuses the load profile. Unlike the choices, which have the password, it is in backups. */
+const NO_PROFILE_FILE = "no-profile";
+export const NO_PROFILE_PATH = `${OWNER_DIRECTORY}/${NO_PROFILE_FILE}`;
 export const SESSIONS_FILE = "sessions.json";
 
 const choices = z.object({
@@ -38,6 +41,7 @@ const choices = z.object({
   keptBackupCodeHash: z.hex().optional(),
   /** Whether anyone who can reach the web UI may view it without signing in. */
   isOpen: z.boolean(),
+  /** Only {@link keepsProfile} gives the whole answer. */
   keepsProfile: z.boolean(),
   /** When the owner allowed the setup code to read measurements for a day. */
   setupReadsFromMs: z.int().nullable().default(null),
@@ -109,13 +113,17 @@ export class OwnerFiles {
   }
 
   async choices(): Promise<OwnerChoices> {
-    // This is called often: each event that is sent to a browser first checks the permission to view.
-    const bytes = readSmallFile(join(this.#directory, CHOICES_FILE), MAX_FILE_BYTES);
-    return parsed(bytes, storedChoices) ?? DEFAULT_CHOICES;
+    return readChoices(this.dataDirectory);
   }
 
   async choose(part: Partial<OwnerChoices>): Promise<void> {
     await this.write(CHOICES_FILE, { ...(await this.choices()), ...part });
+  }
+
+  /** The choices have this one too, because release 0.5.0 reads it there if an update is rolled back. */
+  async allowProfile(isAllowed: boolean): Promise<void> {
+    await this.choose({ keepsProfile: isAllowed });
+    await (isAllowed ? this.remove(NO_PROFILE_FILE) : this.writeText(NO_PROFILE_FILE, ""));
   }
 
   /** Returns the one-time owner code for setting the password, or null once it has been used. */
@@ -205,6 +213,11 @@ export class OwnerFiles {
   }
 }
 
+/** Returns false if the owner has refused the load profile, on this SD card or before a restore. */
+export function keepsProfile(dataDirectory: string): boolean {
+  return readChoices(dataDirectory).keepsProfile && !existsSync(join(dataDirectory, NO_PROFILE_PATH));
+}
+
 /** Returns the hash that is stored for an API key. */
 export function keyHash(key: string): string {
   return hashOf(new TextEncoder().encode(key));
@@ -236,6 +249,12 @@ export function scopeOfHash(hash: string): KeyScope {
 /** Returns the device that a stored hash is valid for, or null if it belongs to another kind of key. */
 export function deviceOfHash(hash: string): string | null {
   return /^device:([^:]+):/.exec(hash)?.[1] ?? null;
+}
+
+/** This is called often: each event that is sent to a browser first checks the permission to view. */
+function readChoices(dataDirectory: string): OwnerChoices {
+  const bytes = readSmallFile(join(dataDirectory, OWNER_DIRECTORY, CHOICES_FILE), MAX_FILE_BYTES);
+  return parsed(bytes, storedChoices) ?? DEFAULT_CHOICES;
 }
 
 function storedKey(key: string, right: KeyRight): { readonly hash: string; readonly right: Right } {

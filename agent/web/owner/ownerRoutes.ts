@@ -11,7 +11,7 @@ import {
   removeKey,
 } from "../../app/access/ownerAccess.ts";
 import { hasAccounts } from "../../config/stored/accountsFiles.ts";
-import { scopeOfHash } from "../../config/stored/ownerFiles.ts";
+import { keepsProfile, scopeOfHash } from "../../config/stored/ownerFiles.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
 import { accessView, endSessions } from "../access/accessView.ts";
 import { endSession, startSession } from "../access/cookies.ts";
@@ -95,7 +95,7 @@ function serveChoices(app: Hono, parts: PageParts): void {
     app.post(path, forOwner(parts, answer));
   };
   serve("/choices", choicesRequest, (choice, access) =>
-    "isOpen" in choice ? allowViewing(access, choice.isOpen) : files.choose(choice),
+    "isOpen" in choice ? allowViewing(access, choice.isOpen) : files.allowProfile(choice.keepsProfile),
   );
   serve("/keys", newKeyRequest, ({ name, scope }, access) =>
     addKey(access, name, scope === "home" ? "home" : "look"),
@@ -139,7 +139,7 @@ function serveCredentials(
 
 async function stateOf(context: Context, parts: PageParts, session?: Session | null): Promise<OwnerState> {
   const { accessLog, secrets, modules } = parts;
-  const { password, recoveryHash, isOpen, keepsProfile, keys } = await modules.household.files.choices();
+  const { password, recoveryHash, isOpen, keys } = await modules.household.files.choices();
   const visitor = await visitorOf(context, parts, { session });
   const isOwn = visitor?.as === "owner";
   return {
@@ -157,7 +157,7 @@ async function stateOf(context: Context, parts: PageParts, session?: Session | n
     }),
     right: visitor?.right ?? null,
     wordKey: secrets.publicKey,
-    choices: visitor && { isOpen, keepsProfile },
+    choices: visitor && { isOpen, keepsProfile: keepsProfile(modules.household.files.dataDirectory) },
     keys: isOwn
       ? keys.map(({ name, right, hash, allowsHttp }) => ({
           name,

@@ -14,7 +14,7 @@ import { recoveryAdvice } from "../../../agent/app/doctor/recoveryAdvice.ts";
 import { allowsReports, REPORTS_CHOICE_PATH } from "../../../agent/app/fleet/reportsChoice.ts";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
 import { noteCopyContinued } from "../../../agent/config/stored/copyLineageFile.ts";
-import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
+import { keepsProfile, OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
@@ -75,13 +75,15 @@ test("a backup and its code need the password once there is one", () =>
     }),
   ));
 
-test("a restore brings back the certificate and the choice about reports, and only its browser keeps the new card's certificate", () =>
+test("a restore brings back the certificate and the refusals, and only its browser keeps the new card's certificate", () =>
   withTemporaryDirectory(async (root) => {
     let printed = "";
     let backup = { file: Buffer.of(), code: "" };
     await withGatewayPage(await gatewayIn(join(root, "old")), {}, async ({ url }) => {
       printed = (await overTls(url, "/")).fingerprint256;
       await writeFile(join(root, "old", REPORTS_CHOICE_PATH), "off\n");
+      // Release 0.5.0 stored this refusal only among the choices.
+      await new OwnerFiles(join(root, "old"), randomBytes).choose({ keepsProfile: false });
       backup = await (await installerAt(url)).backUp();
     });
 
@@ -99,7 +101,7 @@ test("a restore brings back the certificate and the choice about reports, and on
 
       assert.is((await overTls(url, "/")).fingerprint256, session.fingerprint256);
       assert.is((await overTls(url, "/", { localAddress: "127.0.0.2" })).fingerprint256, printed);
-      assert.is(allowsReports(directory), false);
+      assert.equal([allowsReports(directory), keepsProfile(directory)], [false, false]);
       assert.is((await stat(join(directory, "owner/gateway.pem"))).mode & 0o077, 0);
       assert.is((await listAudit(directory)).filter(({ action }) => action === "signed-in").length, 2);
     });

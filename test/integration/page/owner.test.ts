@@ -162,6 +162,19 @@ test("a reset ends sessions, keys and open streams at once", () =>
     for (const headers of [session, key]) assert.is((await world.ask(NOW, undefined, headers)).status, 401);
   }));
 
+test("a refusal of the load profile outlasts the loss of the password's file, and can be withdrawn", () =>
+  withPage({}, async (world) => {
+    const choose = async (keepsProfile: boolean) =>
+      (await world.ask(`${OWNER}/choices`, { keepsProfile })).body.choices.keepsProfile;
+    await claim(world, await owner(world, "code"));
+    assert.is(await choose(false), false);
+
+    await writeFile(join(world.directory, "owner/choices.json"), "damaged");
+    await claim(world, await owner(world, "code"));
+    assert.is((await world.ask(OWNER)).body.choices.keepsProfile, false);
+    assert.is(await choose(true), true);
+  }));
+
 test("a read-only visitor can change nothing, and another website cannot use the owner's session", () =>
   withPage({}, (world) =>
     withServer(world.directory, { head: 3 }, async ({ view }) => {
