@@ -7,7 +7,7 @@ import { RequestedUpdates } from "../../../agent/app/update/requestedUpdates.ts"
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import type { Chromium } from "../../support/browser/chromium.ts";
 import { PHONE } from "../../support/browser/pageFlaws.ts";
-import { TARIFF } from "../../support/fakes/fakeAgentView.ts";
+import { statusAt, TARIFF } from "../../support/fakes/fakeAgentView.ts";
 import { Browser, ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
 import { withServer } from "../../support/web/apiWorld.ts";
 import { keptBackupCode } from "../../support/web/keptBackupCode.ts";
@@ -51,6 +51,8 @@ export function settings(browser: Chromium, shots: Screenshots): Promise<void> {
       ({ url }) =>
         withServer(directory, { head: 3 }, async ({ view }) => {
           view.money.tariff = async () => ({ ...TARIFF, currency: "EUR" });
+          // The screen for a neighbour's address has no form in a street with one home.
+          view.status = async () => ({ ...statusAt(3), neighbours: [{ name: "oak-2", state: "away" }] });
           const code = await ownerCommand(directory, "code");
           await new Browser().send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
           await keptBackupCode(directory);
