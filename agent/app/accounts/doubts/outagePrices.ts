@@ -38,8 +38,11 @@ import { advanceOf, countersOf } from "./usualEnergy.ts";
 /** What a metering point took and delivered in some time, in Wh. */
 type Flow = Span & { readonly point: MemberId; readonly taken: bigint; readonly delivered: bigint };
 
-/** Energy from the supplier that was charged at the trade price. It is negative in the opposite case. */
-type Mispriced = Span & { readonly point: MemberId; readonly wh: bigint };
+/**
+ * Energy from the supplier that was charged at the trade price, and the most that it could be. Both are negative in the
+ * opposite case.
+ */
+type Mispriced = Span & { readonly point: MemberId; readonly wh: bigint; readonly mostWh: bigint };
 
 /** What is known about an outage once the late energy in it is judged. */
 type Judged = {
@@ -83,14 +86,25 @@ export async function findOutagePrices(
     const trusted = flows.filter(({ point }) => point === MAIN_METERING_POINT || !miscounted.has(point));
     const mostImported = totalOf(overlapping(known, outage), ({ taken }) => taken);
     const fromSupplier = supplierShare(trusted, mostImported);
-    const undercharged = within(purchases, outage).map((flow) => ({ ...flow, wh: fromSupplier(flow.taken) }));
+    const undercharged = within(purchases, outage).map((flow) => ({
+      ...flow,
+      wh: fromSupplier(flow.taken),
+      mostWh: flow.taken,
+    }));
     const overcharged = overchargedIn(site, outage, { lates, timely, undercharged });
 
+    // The supplier's share follows from the counters of the sources, but a credit from those of all points.
     const spread = meanSpread(search, outage);
-    for (const energy of [...undercharged, ...overcharged]) {
-      const isCertain = !miscounted.has(energy.point) && !miscounted.has(MAIN_METERING_POINT);
-      await propose(search, site, energy, { spread, isCertain });
-    }
+    const hasWrongSource = [...miscounted].some(
+      (point) => point === MAIN_METERING_POINT || maySupply(site.points.get(point)),
+    );
+    for (const energy of undercharged)
+      await propose(search, site, energy, {
+        spread,
+        isCertain: !hasWrongSource && !miscounted.has(energy.point),
+      });
+    for (const energy of overcharged)
+      await propose(search, site, energy, { spread, isCertain: miscounted.size === 0 });
   }
 }
 
@@ -211,7 +225,8 @@ function overchargedIn(
 
   const buyers = hidden.flatMap((span) => within(timely, span)).filter(({ taken }) => taken > 0n);
   const bought = totalOf(buyers, ({ taken }) => taken);
-  return wh <= 0n ? [] : buyers.map((flow) => ({ ...flow, wh: -(least(wh, bought) * flow.taken) / bought }));
+  const divided = greatest(least(wh, bought), 0n);
+  return buyers.map((flow) => ({ ...flow, wh: -(divided * flow.taken) / bought, mostWh: -flow.taken }));
 }
 
 /** Returns the mean amount by which a kWh from the supplier costs more than one from the plant. */
@@ -235,11 +250,12 @@ async function propose(
   { spread, isCertain }: Pricing,
 ) {
   const owner = ownerOf(search, energy.point);
-  if (owner === undefined || energy.wh === 0n || hasOwnSupplier(site, energy.point, energy.to - 1)) return;
+  const wholeWh = isCertain ? energy.wh : energy.mostWh;
+  if (owner === undefined || wholeWh === 0n || hasOwnSupplier(site, energy.point, energy.to - 1)) return;
 
   const cause = "outage-price";
   for (const { part, ...time } of await unstatedTimes(search, owner, cause, energy, meterNames(owner))) {
-    const wh = partIn(time, energy, energy.wh);
+    const wh = partIn(time, energy, wholeWh);
     const stake = inCurrencyOf(search, part, chargeFor(wh, spread, false), time.from);
     const figures = isCertain ? { wh, proposed: stake } : { wh: null, proposed: 0n };
     addFinding(search.findings, part, { ...time, cause, stake, ...figures, times: [time] });

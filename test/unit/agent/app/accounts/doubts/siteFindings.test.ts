@@ -291,11 +291,22 @@ test("the energy of a wrong counter gets no outage price, and changes no other t
     "0001 scale null 0",
     UNDERCHARGED[1],
   ]);
-  assert.equal(await doubts("roof", "generation", { roof }), UNDERCHARGED);
-  assert.equal(await doubts("main", "grid", { main }), [
-    "0001 outage-price null 0",
-    "0002 outage-price null 0",
-  ]);
+  const unknown = ["0001 outage-price null 0", "0002 outage-price null 0"];
+  assert.equal(await doubts("roof", "generation", { roof }), unknown);
+  assert.equal(await doubts("main", "grid", { main }), unknown);
+});
+
+test("a wrong counter in one flat leaves the other's credit for a silent plant to the manager", async () => {
+  const bought = (kwh) => ({ supplier: sum(kwh * 1_000, kwh * 30), runs: [counted(days(1), kwh)] });
+  const { main, roof } = outageOf(days(1));
+  const report = { point: "flat-1", role: "consumption", factorPpm: 10_000_000, ...days(1) };
+  const ofSecond = async (used, events) =>
+    (await doubtsOf([{ ...used, "flat-2": bought(100) }], { events, keeper: PRICED, report })).at(-1);
+
+  const late = [{ ...main, wh: main.wh - 100_000n }, roof, outageOf(days(1), 10).first];
+  assert.is(await ofSecond({}, late), "0002 outage-price null 0");
+  const read = [{ ...main, wh: main.wh - 3_100_000n }, roof];
+  assert.is(await ofSecond({ "flat-1": bought(3_000) }, read), "0002 outage-price null 0");
 });
 
 test("an outage is proposed if the main meter or the plant returns more than 35 days after the flats", async () => {
