@@ -1,6 +1,6 @@
 /** Builds the state that the accounts screens show, and replaces tenant codes. */
 
-import { type Accounting, type Days, todayOf } from "../../app/accounts/accounting.ts";
+import { type Accounting, todayOf } from "../../app/accounts/accounting.ts";
 import type { AccountsOverview } from "../../app/accounts/accountingViews.ts";
 import { issuedNumbering } from "../../app/accounts/bills/numbering.ts";
 import { byAccount, ONLY_OPEN } from "../../app/accounts/books/accountRecords.ts";
@@ -67,11 +67,10 @@ export async function accountsState(accounting: Accounting): Promise<StoredState
   const [mailServer = null] = await mailServerView(dataDirectory).then((one) => [one], orNone);
   const accounts = overview.accounts.map(accountStateReader(accounting, banks, books));
   const entries = [...issued.entries, ...waitingBills];
-  const billedAcrossMonths = accounting.kind === "community" ? [] : periodsAcrossMonths(accounting, entries);
   return withoutDetailsOfOthers({
     ...overview,
     accounts,
-    ...(billedAcrossMonths.length > 0 && { billedAcrossMonths }),
+    ...(accounting.kind !== "community" && entries.length > 0 && billedPeriods(accounting, entries)),
     damage: damage.map(refusalOf),
     currency: settings.currency,
     digits: settings.digits,
@@ -110,11 +109,11 @@ export function existingAccount({ recipients }: Accounting, typed: string): Site
   throw new EntryError("ENTRY_INVALID", { field: "account" });
 }
 
-/** Returns the periods of the bills that reach into several months, each once. */
-function periodsAcrossMonths(
+/** Returns where the bills begin, and the periods of those that reach into several months, each once. */
+function billedPeriods(
   { settings, intervalMs }: Accounting,
   entries: readonly BillEntry[],
-): readonly Days[] {
+): Pick<AccountsState, "firstBilledDay" | "billedAcrossMonths"> {
   const time = timeInZone(settings.timeZone);
   const periods = [...new Map(entries.map((one) => [`${one.from} ${one.to}`, one])).values()];
   const start = Math.min(...periods.map(({ from }) => from));
@@ -122,9 +121,10 @@ function periodsAcrossMonths(
 
   // After a change of the time zone, bills end some hours from midnight. Only the first ones begin at any hour.
   const dayOf = (at: number) => dateAt(time, at * intervalMs + (at === start ? 0 : DAY_MS / 2));
-  return periods
+  const billedAcrossMonths = periods
     .map(({ from, to }) => ({ from: dayOf(from), to: dayOf(to) }))
     .filter(({ from, to }) => monthOf(from) < monthOf(laterDate(to, -1)));
+  return { firstBilledDay: dayOf(start), ...(billedAcrossMonths.length > 0 && { billedAcrossMonths }) };
 }
 
 /** Only the treasurer sees the households' details and what they owe. */

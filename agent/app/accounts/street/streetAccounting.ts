@@ -212,7 +212,12 @@ function unbilledBefore(
 
   const from = Math.min(...starts);
   if (from >= period.from) return null;
-  return { from: dateAt(time, from * genesis.intervalMs), to: localText(street, period.from) };
+
+  // A run that begins in pruned time is refused, so this names the part that can still be billed, if there is one.
+  const first = dateAt(time, from * genesis.intervalMs);
+  const held = firstHeldDay(street);
+  const to = localText(street, period.from);
+  return { from: first < held && held < to ? held : first, to };
 }
 
 /** Returns the first day that a bill can begin with. Pruning can leave only a part of the day before it. */

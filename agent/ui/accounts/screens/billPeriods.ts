@@ -3,7 +3,7 @@
 import type { Days } from "../../../app/accounts/accounting.ts";
 import type { AccountState, AccountsState } from "../../../web/accounts/accountsViews.ts";
 
-type Calendar = Pick<AccountsState, "settled" | "unbillable" | "billedAcrossMonths">;
+type Calendar = Pick<AccountsState, "settled" | "unbillable" | "billedAcrossMonths" | "firstBilledDay">;
 
 /** Returns every month that the ledger has settled to its end, or else the parts of it that can be billed, newest first. */
 export function billableMonths(accounts: Calendar): readonly Days[] {
@@ -23,20 +23,29 @@ export function billablePeriods(accounts: Calendar): readonly Days[] {
  * Returns the period from the first billable day to the end of the newest month, if it has several months and no bill
  * is issued yet. A community needs none, because its first run also bills the earlier months.
  */
-export function firstPeriod(state: Calendar & Pick<AccountsState, "kind" | "accounts">): Days | undefined {
-  const hasBills = state.billedAcrossMonths || state.accounts.some(({ billedTo }) => billedTo !== null);
-  if (state.kind === "community" || hasBills) return undefined;
+export function firstPeriod(state: Calendar & Pick<AccountsState, "kind">): Days | undefined {
+  if (state.kind === "community" || state.firstBilledDay !== undefined) return undefined;
 
   const [whole] = joinedMonths(state, [state.settled]);
   return whole?.from === billableMonths(state)[0]?.from ? undefined : whole;
 }
 
 /** Returns the parts of a period that can be billed, newest first. Each has at least one settled day. */
-export function billableParts(days: Days, { settled, unbillable = [] }: Calendar): readonly Days[] {
+export function billableParts(days: Days, accounts: Calendar): readonly Days[] {
+  const { settled, unbillable = [], firstBilledDay = "" } = accounts;
   const gaps = unbillable.filter(({ from, to }) => from < days.to && days.from < to);
   const starts = [days.from, ...gaps.map(({ to }) => to)];
+
+  // The time before the first bill may have been billed outside edso, so no proposal includes it unnoticed.
+  const split = ({ from, to }: Days) =>
+    from < firstBilledDay && settled.from < firstBilledDay && firstBilledDay < to
+      ? [
+          { from, to: firstBilledDay },
+          { from: firstBilledDay, to },
+        ]
+      : { from, to };
   return starts
-    .map((from, at) => ({ from, to: gaps[at]?.from ?? days.to }))
+    .flatMap((from, at) => split({ from, to: gaps[at]?.from ?? days.to }))
     .filter(({ from, to }) => from < to && settled.from < to)
     .reverse();
 }

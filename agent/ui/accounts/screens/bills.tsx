@@ -46,9 +46,9 @@ export function Bills({ accounts, item }: ScreenProps): VNode {
 function PeriodBills({ accounts }: AccountsProps): VNode {
   const actions = useContext(Actions);
   const open = actions.reviewOf("bills");
-  // The first period stays chosen once its bills are issued, so that the screen offers all their files.
-  const [first] = useState(() => firstPeriod(accounts));
-  const offered = [...(first ? [first] : []), ...billablePeriods(accounts)];
+  // The first run's period stays chosen once its bills are issued, so that the screen offers all their files.
+  const [{ first, firstBilledDay }] = useState(() => ({ ...accounts, first: firstPeriod(accounts) }));
+  const offered = [...(first ? [first] : []), ...billablePeriods({ ...accounts, firstBilledDay })];
   const periods = new Map(offered.map((one) => [`${one.from}_${one.to}`, one]));
   const [proposed] = billableParts(accounts.settled, accounts);
   const { values, bind } = useChangeFields({

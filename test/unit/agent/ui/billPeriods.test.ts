@@ -24,17 +24,14 @@ test("no proposal contains a day on which the street was a community", () => {
 });
 
 test("the first run of a street or a site is proposed from the first billable day", () => {
-  const accounts = [{ billedTo: null }];
-  const proposed = (more) =>
-    firstPeriod({ kind: "site", settled: days("01-04", "04-10"), accounts, ...more });
+  const proposed = (more) => firstPeriod({ kind: "site", settled: days("01-04", "04-10"), ...more });
   assert.equal(proposed({}), days("01-04", "04-01"));
   assert.equal(proposed({ kind: "street", unbillable: [days("01-20", "02-06")] }), days("02-06", "04-01"));
   for (const more of [
     { kind: "community" },
     { settled: days("03-04", "04-10") },
     { settled: days("04-04", "04-10") },
-    { accounts: [...accounts, { billedTo: "2027-02-01" }] },
-    { billedAcrossMonths: [days("01-04", "03-01")] },
+    { firstBilledDay: "2027-01-04" },
   ])
     assert.is(proposed(more), undefined, JSON.stringify(more));
 });
@@ -46,6 +43,15 @@ test("months that share a bill are offered as one period, which contains the who
   assert.equal(offered(days("01-04", "04-01")), [days("01-04", "04-01")]);
   assert.equal(offered(days("01-01", "03-01")), [days("03-01", "04-01"), days("01-01", "03-01")]);
   assert.equal(offered(days("02-10", "03-05")), [days("02-01", "04-01"), days("01-01", "02-01")]);
+});
+
+test("the time before the first bill is offered only as a period of its own", () => {
+  const offered = (bill, settled) =>
+    billablePeriods({ settled, firstBilledDay: bill.from, billedAcrossMonths: [bill] });
+  const earlier = [days("02-01", "02-10"), days("01-01", "02-01")];
+  assert.equal(offered(days("02-10", "04-01"), days("01-04", "04-10")), [days("02-10", "04-01"), ...earlier]);
+  assert.equal(offered(days("02-10", "03-01"), days("01-04", "03-10")), [days("02-10", "03-01"), ...earlier]);
+  assert.equal(offered(days("01-04", "02-01"), days("01-04", "02-10")), [days("01-01", "02-01")]);
 });
 
 test("an account lacks a month's bill only if it held a home in that month", () => {

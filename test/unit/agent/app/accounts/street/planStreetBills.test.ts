@@ -150,6 +150,14 @@ testInDirectory("the accounts of a pruned street begin with its first whole day"
 });
 
 testInDirectory(
+  "the time without bills that a run names begins after the pruned blocks",
+  async (directory) => {
+    const { preview } = await planned(directory, { blocks, pruned: 1 }, days(3, 4));
+    assert.equal(preview.unbilledBefore, dates(2, 3));
+  },
+);
+
+testInDirectory(
   "a lost bill counts as the previous one only for its own account and end",
   async (directory) => {
     const lacks = async (account, period) => {
