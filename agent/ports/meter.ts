@@ -92,12 +92,16 @@ export interface Meter {
    *
    * @param purpose with `settlement`, the default, a faulty meter is still tried once; with `profile`, it is
    *   skipped for increasingly long pauses; `power` is like `profile`, but also reads a meter that is too slow
-   *   for the load profile
+   *   for the load profile; `undated` is like `settlement`, but does not rely on the clock, so a meter that
+   *   sends its counters at fixed times is awaited until it next does
    * @param onceWithinMs for use when other meters are waiting; no request is repeated, and no response is
    *   awaited for longer than this
    * @throws DriverError
    */
-  sample(purpose?: "settlement" | "profile" | "power", onceWithinMs?: number): Promise<MeterSample>;
+  sample(
+    purpose?: "settlement" | "undated" | "profile" | "power",
+    onceWithinMs?: number,
+  ): Promise<MeterSample>;
   /**
    * Reads every quantity in the definition.
    *

@@ -35,7 +35,7 @@ export function httpMeter(line: HttpLine, options: HttpMeterOptions): Meter {
       return reader.durationMs;
     },
     sample: async (purpose = "settlement", onceWithinMs) => {
-      const isSettled = purpose === "settlement";
+      const isSettled = purpose === "settlement" || purpose === "undated";
       const readOut = await reader.read(isSettled ? onceWithinMs : (onceWithinMs ?? options.timeoutMs));
       const { meterSerial, warning } = readOut;
       if (isSettled) settledSerial = meterSerial;

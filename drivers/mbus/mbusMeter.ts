@@ -58,7 +58,7 @@ export function mbusMeter(
       const own = {
         unitId,
         timeoutMs,
-        canWait: purpose !== undefined && purpose !== "settlement",
+        canWait: purpose === "profile" || purpose === "power",
         isOnce: onceWithinMs !== undefined,
       };
       return sampleOf(readOutOf(await line.inTurn(own, (asking) => reader.read(asking, "needed")), invert));

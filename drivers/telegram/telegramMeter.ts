@@ -54,6 +54,7 @@ export function telegramMeter(line: TelegramSource, invert: boolean): Meter {
     sample: async (purpose) => {
       // A slow read-out for the load profile could still be running at the interval boundary.
       if (purpose === "profile" && line.definition.isAsked) throw new DriverError("DRIVER_RESTING");
+      if (purpose === "undated") return sampleOf(readOutOf(await nextCounters(line, next), invert));
       const first = await next();
       const isBetween = purpose === "profile" || purpose === "power";
       const telegram = isBetween ? first : await withDueCounters(first, line, next);
@@ -120,6 +121,18 @@ async function withDueCounters(
       return counted.counterPeriodMs === undefined ? counted : { ...counted, atMs: unixMs(dueMs) };
     if (newest.atMs - dueMs >= COUNTERS_ARRIVE_MS.until || newest.atMs < atMs) return newest;
   }
+}
+
+/** Waits for the next telegram with counters, which keeps the time of its arrival. */
+async function nextCounters(
+  line: TelegramSource,
+  next: () => Promise<ReceivedTelegram>,
+): Promise<ReceivedTelegram> {
+  const before = line.lastCounted;
+  // The counters may directly follow another list, while nobody is waiting for them.
+  let newest = await next();
+  while (newest.counterPeriodMs !== undefined && line.lastCounted === before) newest = await next();
+  return line.lastCounted ?? newest;
 }
 
 function periodNote(periodMs: number): string {

@@ -41,6 +41,8 @@ export type BoundaryMeter =
       readonly frames: readonly Uint8Array[];
       /** True for a grid meter that reports no export register. Its export is given as 0. */
       readonly lacksExport?: boolean;
+      /** Set for a meter that sends its registers only at the multiples of this time. */
+      readonly counterPeriodMs?: number;
       /** True for an inverter's yield, which may be counted on the other side of a battery than its power. */
       readonly isYield?: boolean;
       /**

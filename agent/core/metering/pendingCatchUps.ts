@@ -34,7 +34,7 @@ export function pendingCatchUps(
   coverage: Coverage,
   pending: readonly Reading[],
   terms: CatchUpTerms = null,
-  counted: CountedBoundary | null = null,
+  counted: readonly CountedBoundary[] = [],
 ): readonly CatchUpToSign[] {
   return coverage.gaps.flatMap((gap) => {
     const isWaiting = pending.some((reading) => covers(reading, member, gap));

@@ -31,6 +31,18 @@ export function countedBoundary(
   return sample.every(isOnTime) ? { boundary, registers: sample.map(({ registers }) => registers) } : null;
 }
 
+/** Returns the registers at a boundary like {@link countedBoundary}, but only if a meter skips other boundaries. */
+export function periodicBoundary(
+  boundary: IntervalIndex,
+  sample: readonly BoundaryMeter[],
+  intervalMs: number,
+): CountedBoundary | null {
+  const isPeriodic = sample.some(
+    (one) => one.kind === "sampled" && skipsBoundaries(one.counterPeriodMs, intervalMs),
+  );
+  return isPeriodic ? countedBoundary(boundary, sample, intervalMs) : null;
+}
+
 /**
  * Returns the start sample for a home's opening reading, which gives the ledger the first registers from which
  * a catch-up reading can start. It repeats the end sample and is marked as not read, so it states no energy.
@@ -45,15 +57,20 @@ export function openingSample<Meter extends BoundaryMeter>(
   return end.map((meter) => ({ ...meter, ...unread }));
 }
 
-/** Returns the part of a gap that ends at a counted boundary, if no settled reading follows it. Else the gap. */
-export function gapUpToCounters(gap: Gap, counted: CountedBoundary | null): Gap {
-  if (counted === null || gap.after !== null) return gap;
-  const to = counted.boundary - 1;
-  if (to < gap.from || to > gap.to) return gap;
+/**
+ * Returns the part of a gap that ends at its first counted boundary, if no settled reading follows it. Else the gap.
+ * A later boundary would settle more at once, but a catch-up reading of more than an hour is never traded.
+ *
+ * @param counted oldest first
+ */
+export function gapUpToCounters(gap: Gap, counted: readonly CountedBoundary[]): Gap {
+  const end = counted.find(({ boundary }) => boundary > gap.from);
+  if (end === undefined || end.boundary > gap.to + 1 || gap.after !== null) return gap;
+  const to = end.boundary - 1;
   return {
     ...gap,
     to: intervalIndex(to),
-    after: { registers: counted.registers, carry: wh(0n) },
+    after: { registers: end.registers, carry: wh(0n) },
     swaps: gap.swaps.filter(({ interval }) => interval <= to),
   };
 }

@@ -17,11 +17,6 @@ type Schedule = { readonly periodMs: number; readonly missed: number; readonly c
 export class CounterSchedule {
   readonly #meters = new Map<number, Schedule>();
 
-  /** True if a meter sends its counters only at fixed times. */
-  get hasPeriodicMeter(): boolean {
-    return this.#meters.size > 0;
-  }
-
   /** Notes the sample that a meter gave at a boundary. */
   note(place: number, sample: MeterSample, at: { boundary: IntervalIndex; intervalMs: number }): void {
     const { counterPeriodMs: periodMs, activeEnergyImport } = sample;

@@ -7,11 +7,7 @@ import { isAgentError } from "../../core/errors.ts";
 import { plausibleWh } from "../../core/metering/energy.ts";
 import { boundaryToleranceMs, intervalEndMs, laterInterval } from "../../core/metering/interval.ts";
 import { intervalContent } from "../../core/metering/intervalContent.ts";
-import {
-  type CountedBoundary,
-  countedBoundary,
-  openingSample,
-} from "../../core/metering/periodicCounters.ts";
+import { countedBoundary, openingSample, periodicBoundary } from "../../core/metering/periodicCounters.ts";
 import type { MissingReason, SignedReading } from "../../core/metering/reading.ts";
 import { type IntervalIndex, intervalIndex, type UnixMs, type Wh, wh } from "../../core/units.ts";
 import { frameKeeper, type KeepFrames } from "./frameKeeper.ts";
@@ -35,7 +31,6 @@ export class IntervalSigner {
   readonly #options: MeteringOptions;
   readonly #modules: IntervalSignerModules;
   readonly #keepFrames: KeepFrames;
-  #counted: CountedBoundary | null = null;
   /** The interval in which the clock has stepped back or may have, until a reading is measured again. */
   #steppedIn: number | null = null;
   #carry: Wh = wh(0n);
@@ -45,11 +40,6 @@ export class IntervalSigner {
     this.#options = options;
     this.#modules = modules;
     this.#keepFrames = frameKeeper(modules.frames, modules.logger);
-  }
-
-  /** The newest boundary with all registers, if a meter has no counters for some boundaries. */
-  get countedBoundary(): CountedBoundary | null {
-    return this.#counted;
   }
 
   /** Notes a boundary that has no predecessor, so that the clock may have stepped before it. */
@@ -85,8 +75,7 @@ export class IntervalSigner {
 
     // A meter that sends its counters once an hour never has them at both ends of an interval. Its first counters
     // are therefore signed as a reading without energy, from which later catch-up readings can start.
-    const isPeriodic = this.#modules.schedule.skipsBoundaries(intervalMs);
-    const counted = isPeriodic ? countedBoundary(boundary, end.sample, intervalMs) : null;
+    const counted = periodicBoundary(boundary, end.sample, intervalMs);
     const opens = start !== null && counted !== null && this.#options.counters.recalled().length === 0;
     const from = opens
       ? openingSample(
@@ -103,9 +92,6 @@ export class IntervalSigner {
         await this.#measureInterval({ interval, time }, from, end);
       else logger.warn("reading.out-of-order", { interval });
     }
-
-    // The readings above do not use this boundary. It is kept so that a catch-up reading can end there.
-    this.#counted = end.isNewBase ? null : (counted ?? this.#counted);
   }
 
   async #measureInterval(

@@ -47,7 +47,7 @@ export type LateReadingsModules = {
   /** Returns the service that knows a member's registers at boundaries that no reading states. */
   readonly meteringOf?: (
     member: MemberId,
-  ) => Pick<MeteringService, "countedBoundary" | "counterHistory" | "hasUndatedSamples"> | undefined;
+  ) => Pick<MeteringService, "countedBoundaries" | "counterHistory" | "hasUndatedSamples"> | undefined;
   readonly storedBaselineOf?: (member: RosterMember) => OwnBaseline | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -181,7 +181,7 @@ export class LateReadings {
     };
     const stated = [
       ...order.catchUps,
-      ...pendingCatchUps(member, coverage, waiting, terms.catchUp, meteringOf?.(id)?.countedBoundary()),
+      ...pendingCatchUps(member, coverage, waiting, terms.catchUp, meteringOf?.(id)?.countedBoundaries()),
       ...this.#acrossResets(member, state, coverage, waiting),
       ...this.#opening(member, state, terms.awaitingSwap),
     ];

@@ -211,10 +211,11 @@ export class MeterReader {
     index: number,
     before: ReadMeter | undefined,
     terms: BoundaryTerms,
+    purpose?: "undated",
   ): Promise<ReadMeter> {
     const { role, meter } = metered;
     try {
-      const sample = await meter.sample();
+      const sample = await meter.sample(purpose);
       const sampled = sampledMeter(role, sample);
 
       // Check the serial number after sampling, so that the sample is taken on time.

@@ -16,6 +16,7 @@ export function sampledMeter(role: MeterRole, sample: MeterSample): SampledMeter
     ...(role === "grid" && sample.activeEnergyExport === null ? { lacksExport: true } : {}),
     activePowerW: sample.activePower === null ? null : Math.trunc(sample.activePower),
     resolutionMilliWh: sample.resolutionMilliWh,
+    ...(sample.counterPeriodMs !== undefined && { counterPeriodMs: sample.counterPeriodMs }),
     frames: sample.frames.map((frame) => frame.response),
   };
 }

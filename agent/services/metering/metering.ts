@@ -1,11 +1,15 @@
 /** Reads every meter at each interval boundary, judges its counters, and has the interval that ended signed. */
 
-import type { Gap } from "../../core/metering/coverage.ts";
+import { type Gap, oldestOpen } from "../../core/metering/coverage.ts";
 import type { Registers } from "../../core/metering/energy.ts";
 import { intervalAt, intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
 import type { CounterHistory } from "../../core/metering/lateSwap.ts";
 import type { WatchTerms } from "../../core/metering/observations.ts";
-import { type CountedBoundary, countedBoundary } from "../../core/metering/periodicCounters.ts";
+import {
+  type CountedBoundary,
+  countedBoundary,
+  periodicBoundary,
+} from "../../core/metering/periodicCounters.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import { MAX_SWAPS, type MeterSwap } from "../../core/metering/swap.ts";
 import { type IntervalIndex, intervalIndex, unixMs } from "../../core/units.ts";
@@ -31,6 +35,7 @@ export class MeteringService {
   /** The latest boundary, or null while the clock is not trusted. */
   #start: Boundary | null = null;
   #resets: readonly CountedBoundary[];
+  #counted: readonly CountedBoundary[] = [];
   /** The meter swaps in intervals that have not been signed yet. */
   #swaps: readonly Omit<MeterSwap, "oldEnd">[] = [];
   #cancel: Cancel = () => {};
@@ -89,9 +94,9 @@ export class MeteringService {
     return this.#reader.schedule.lastCounted(meterIndex);
   }
 
-  /** Returns the newest boundary with all registers, if a meter has no counters for some boundaries. */
-  countedBoundary(): CountedBoundary | null {
-    return this.#signer.countedBoundary;
+  /** Returns the boundaries with all registers, oldest first, if a meter has no counters for some boundaries. */
+  countedBoundaries(): readonly CountedBoundary[] {
+    return this.#counted;
   }
 
   /** Returns true if a sample's registers would be accepted for a reading. Others must not be published. */
@@ -250,8 +255,23 @@ export class MeteringService {
     // Swaps and the baseline change only after the signing, which still needs those of the previous boundary.
     if (this.#start !== null) {
       this.#swaps = this.#swaps.filter((swap) => !done.includes(swap));
+      this.#keepCounted(this.#start);
       await this.#keepBaseline(this.#start);
     }
+  }
+
+  /** Keeps registers that no reading states for as long as a catch-up reading that ends there can be traded. */
+  #keepCounted({ boundary, sample, isNewBase }: Boundary): void {
+    const { intervalMs } = this.#options.genesis;
+    const counted = isNewBase ? null : periodicBoundary(boundary, sample, intervalMs);
+    if (counted === null) return;
+
+    // Later boundaries come from a clock that has since been set back.
+    const oldest = oldestOpen(boundary, intervalMs);
+    this.#counted = [
+      ...this.#counted.filter((one) => oldest < one.boundary && one.boundary < boundary),
+      counted,
+    ];
   }
 
   /** Adds what the random samples have shown, against which the registers are checked. */

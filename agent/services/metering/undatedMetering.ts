@@ -15,7 +15,7 @@ export type BoundaryRead = BoundaryAnswers & Pick<Boundary, "isSignable" | "isDa
 
 /** The dependencies of {@link UndatedMetering}. */
 export type UndatedMeteringModules = Pick<MeteringModules, "meters" | "clock" | "logger" | "onFault"> & {
-  readonly reader: Pick<MeterReader, "readOne" | "schedule">;
+  readonly reader: Pick<MeterReader, "readOne">;
   nextBoundary(): IntervalIndex;
   hasSwaps(): boolean;
   passBoundary(read: BoundaryRead, trust: ClockTrust): Promise<void>;
@@ -38,14 +38,11 @@ export class UndatedMetering {
     return this.#hasSamples;
   }
 
-  /**
-   * Returns true while samples must be kept until the clock can date them. The bus of a site cannot be read so often,
-   * and a meter that sends its counters at fixed times has none in between.
-   */
+  /** Returns true while samples must be kept until the clock can date them. The bus of a site cannot be read so often. */
   isNeeded(): boolean {
-    const { clock, meters, reader } = this.#modules;
+    const { clock, meters } = this.#modules;
     const isHome = meters.some(({ point }) => point === undefined);
-    return clock.trust() === "unsynchronised" && isHome && !reader.schedule.hasPeriodicMeter;
+    return clock.trust() === "unsynchronised" && isHome;
   }
 
   /** @param onEnd is called once the readings of this period are signed */
@@ -67,8 +64,10 @@ export class UndatedMetering {
     this.#hasSamples = true;
     logger.warn("reading.withheld", { clock: clock.trust() });
 
-    while (this.isNeeded() && !this.#isStopped) {
-      samples.take((metered, place, before) => reader.readOne(metered, place, before, terms)).catch(onFault);
+    while ((this.isNeeded() || samples.areCountersDue()) && !this.#isStopped) {
+      samples
+        .take((metered, place, before) => reader.readOne(metered, place, before, terms, "undated"))
+        .catch(onFault);
       await new Promise<void>((resolve) => {
         this.#cancel = clock.after(samples.everyMs, resolve);
       });
@@ -81,10 +80,10 @@ export class UndatedMetering {
   /** Passes the boundaries that the clock has just dated, unless their dates are in doubt. */
   async #passDated(dated: readonly BoundaryAnswers[], isSignable: IsSignable): Promise<void> {
     const { counters, signableIntervals } = this.#options;
-    const { clock, logger, reader, nextBoundary, hasSwaps, passBoundary } = this.#modules;
+    const { clock, logger, nextBoundary, hasSwaps, passBoundary } = this.#modules;
     const trust = clock.trust();
     const [first] = dated;
-    if (first === undefined || trust === "unsynchronised" || reader.schedule.hasPeriodicMeter) return;
+    if (first === undefined || trust === "unsynchronised") return;
 
     // A clock that puts the first sample or the present into a time that was already closed or signed is behind.
     if (!isSignable(first.boundary) || !signableIntervals()(nextBoundary()))

@@ -2,8 +2,9 @@
  * Keeps a home's samples while the clock is not trusted, and dates them once it is.
  *
  * Nobody knows yet where the interval boundaries are. The meters are therefore read so often that every moment has a
- * sample within the tolerance of a boundary, and nothing needs to be interpolated. The samples stay in memory, because
- * only the monotonic clock of this run can date them.
+ * sample within the tolerance of a boundary, and nothing needs to be interpolated. A meter that sends its counters at
+ * fixed times gives only those, and they belong to the nearest such time. The samples stay in memory, because only the
+ * monotonic clock of this run can date them.
  *
  * @source docs/reference/clock.md, "Metering without a trusted clock"
  */
@@ -22,6 +23,11 @@ const MAX_SAMPLES = 100 * MAX_PENDING_READINGS;
 /** The numbers of a sample: its monotonic time, its resolution, its power and two registers. NaN stands for none. */
 const FIELDS = 5;
 const POWER = 2;
+/**
+ * Counters that are sent at fixed times belong to such a time if they arrive this close to it. They may be 75 s late,
+ * and a monotonic clock that is off by 50 ppm drifts by 150 s in the 35 days for which energy is traded.
+ */
+const COUNTERS_WITHIN_MS = 300_000;
 
 /** What the meters showed at a boundary, and the time of that boundary on the monotonic clock. */
 export type BoundaryAnswers = {
@@ -36,6 +42,8 @@ type Series = {
   readonly numbers: Float64Array;
   count: number;
   last?: ReadMeter;
+  /** Set if the meter sends its counters only at the multiples of this time. */
+  periodMs?: number | undefined;
   /** The reason of the meter's last failure, which is given for all boundaries without a sample. */
   reason: MissingReason;
   isReading: boolean;
@@ -57,7 +65,7 @@ export class UndatedSamples {
       metered,
       numbers: new Float64Array(MAX_SAMPLES * FIELDS),
       count: 0,
-      reason: "meter-timeout",
+      reason: "sample-off-boundary",
       isReading: false,
     }));
   }
@@ -78,17 +86,28 @@ export class UndatedSamples {
     await Promise.all(reads);
   }
 
+  /** Returns true if a meter has yet to send the counters of a boundary that is too close for an ordinary read. */
+  areCountersDue(): boolean {
+    const nowMs = this.#clock.nowMs();
+    const offsetMs = nowMs - this.#clock.monotonicMs();
+    return this.#series.some((series) => {
+      if (series.periodMs === undefined) return false;
+      const dueMs = Math.floor((nowMs + this.everyMs) / series.periodMs) * series.periodMs;
+      return nowMs - dueMs < COUNTERS_WITHIN_MS && dateOf(series, series.count - 1, offsetMs) < dueMs;
+    });
+  }
+
   /** Returns the boundaries that have passed since the first sample, according to the clock as it is now. */
   boundaries(): readonly BoundaryAnswers[] {
     const offsetMs = this.#clock.nowMs() - this.#clock.monotonicMs();
     const sampled = this.#series.filter(({ count }) => count > 0);
-    const firstMs = Math.min(...sampled.map((series) => timeOf(series, 0)));
-    const lastMs = Math.max(...sampled.map((series) => timeOf(series, series.count - 1)));
-    const untilMs = Math.min(this.#clock.monotonicMs(), lastMs + this.everyMs);
+    const firstMs = Math.min(...sampled.map((series) => dateOf(series, 0, offsetMs)));
+    const lastMs = Math.max(...sampled.map((series) => dateOf(series, series.count - 1, offsetMs)));
+    const untilMs = Math.min(this.#clock.nowMs(), lastMs + this.everyMs);
 
     const found: BoundaryAnswers[] = [];
-    const first = Math.ceil((firstMs + offsetMs) / this.#intervalMs);
-    for (let boundary = first; boundary * this.#intervalMs - offsetMs <= untilMs; boundary++) {
+    const first = Math.ceil(firstMs / this.#intervalMs);
+    for (let boundary = first; boundary * this.#intervalMs <= untilMs; boundary++) {
       const monotonicMs = boundary * this.#intervalMs - offsetMs;
       const answers = this.#series.map((series) => this.#sampleAt(series, monotonicMs, offsetMs));
       found.push({ boundary: intervalIndex(boundary), monotonicMs, answers });
@@ -107,16 +126,23 @@ export class UndatedSamples {
     const numbers = [atMs, sample.resolutionMilliWh, sample.activePowerW ?? Number.NaN, ...registers];
     series.numbers.set(numbers, series.count * FIELDS);
     series.count += 1;
+    series.periodMs = sample.counterPeriodMs;
   }
 
   #sampleAt(series: Series, boundaryMs: number, offsetMs: number): ReadMeter {
-    const { metered, numbers, count, reason } = series;
+    const { metered, numbers, count, periodMs } = series;
     const { role } = metered;
     const sample = nearest(series, boundaryMs);
     const start = sample * FIELDS;
-    const [atMs = 0, resolutionMilliWh = 0, powerW = 0, ...counted] = numbers.subarray(start, start + FIELDS);
-    if (count === 0 || Math.abs(atMs - boundaryMs) > this.everyMs)
-      return { kind: "failed", role, reason, raw: [] };
+    const takenAtMs = dateOf(series, sample, offsetMs);
+    const [, resolutionMilliWh = 0, powerW = 0, ...counted] = numbers.subarray(start, start + FIELDS);
+    if (count === 0 || Math.abs(takenAtMs - offsetMs - boundaryMs) > this.everyMs)
+      return {
+        kind: "failed",
+        role,
+        reason: periodMs === undefined ? series.reason : "register-absent",
+        raw: [],
+      };
 
     // A meter may net a power that swings around zero, so one value of it is no evidence against a counter that rests.
     const powers = powersOf(series, nearest(series, boundaryMs - this.#intervalMs), sample);
@@ -125,11 +151,12 @@ export class UndatedSamples {
     return {
       kind: "sampled",
       role,
-      takenAtMs: unixMs(Math.round(atMs + offsetMs)),
+      takenAtMs: unixMs(Math.round(takenAtMs)),
       registers: counted.slice(0, registerCount(role)).map((value) => wh(BigInt(value || 0))),
       ...(role === "grid" && Number.isNaN(counted[EXPORT]) && { lacksExport: true }),
       activePowerW: Number.isNaN(powerW) || hasSwung ? null : powerW,
       resolutionMilliWh,
+      ...(periodMs !== undefined && { counterPeriodMs: periodMs }),
       isYield: maySleep(metered),
       frames: [],
       raw: [],
@@ -139,6 +166,14 @@ export class UndatedSamples {
 
 function timeOf({ numbers }: Series, sample: number): number {
   return numbers[sample * FIELDS] ?? 0;
+}
+
+/** Returns the wall clock time at which the meter took a sample's registers. */
+function dateOf(series: Series, sample: number, offsetMs: number): number {
+  const arrivedMs = timeOf(series, sample) + offsetMs;
+  if (series.periodMs === undefined) return arrivedMs;
+  const dueMs = Math.round(arrivedMs / series.periodMs) * series.periodMs;
+  return Math.abs(arrivedMs - dueMs) <= COUNTERS_WITHIN_MS ? dueMs : arrivedMs;
 }
 
 function powersOf({ numbers }: Series, first: number, last: number): Float64Array {

@@ -2,6 +2,7 @@
  * A meter that sends its power every ten seconds and its counters once an hour, on a fake clock. Its frames
  * pass through the product's parser and selector. Only the serial port is left out.
  */
+import { unixMs } from "../../../agent/core/units.ts";
 import type { Clock } from "../../../agent/ports/clock.ts";
 import type { Meter } from "../../../agent/ports/meter.ts";
 import { DriverError } from "../../../drivers/driverError.ts";
@@ -57,6 +58,8 @@ export class HourlyMeter implements TelegramSource {
   /** What the meter does with the next lists of counters. */
   fault: "loses" | "repeats" | null = null;
   isSilent = false;
+  /** How far the clock that dates the telegrams on arrival is ahead of the meter's. */
+  gatewayAheadMs = 0;
   readonly #selector = new TelegramSelector("dlms", null);
   readonly #clock: Clock;
   readonly #counts = { ...NO_COUNTS };
@@ -109,7 +112,11 @@ export class HourlyMeter implements TelegramSource {
   #send(list: Buffer): void {
     if (this.isSilent) return;
     const bytes = hdlcFrames(notification(list));
-    const heard = this.#selector.hear(findTelegram(bytes, null)!, bytes, this.#clock.nowMs());
+    const heard = this.#selector.hear(
+      findTelegram(bytes, null)!,
+      bytes,
+      unixMs(this.#clock.nowMs() + this.gatewayAheadMs),
+    );
     this.#counts.ok++;
     if (typeof heard !== "string") for (const resolve of this.#waiting.splice(0)) resolve(heard);
   }

@@ -107,6 +107,8 @@ export class MeteredStreet {
   readonly context: LedgerContext;
   readonly blocks: Block[] = [];
   state: LedgerState;
+  /** How far the wall clocks of the running gateways are ahead of the true time. */
+  clockErrorMs = 0;
   readonly #homes = new Map<string, Home>();
   readonly #aheadMs: number;
   #transactions: SignedTransaction[] = [];
@@ -171,7 +173,8 @@ export class MeteredStreet {
 
   switchOn(name: string): void {
     const home = this.home(name);
-    const clock = this.gatewayClock();
+    const trueClock = this.gatewayClock();
+    const clock = { ...trueClock, nowMs: () => unixMs(trueClock.nowMs() + this.clockErrorMs) };
     const parts = { context: this.context, outbox: memoryOutbox(home.disk), heard: nothingHeard() };
     const signer = { publicKey: home.member.publicKey, sign: async () => NO_SIGNATURE };
     const readings = ownReadings({
@@ -358,7 +361,7 @@ export class MeteredStreet {
   }
 
   async #span({ run, member, disk, isCutOff }: Home): Promise<void> {
-    if (run === null || isCutOff) return;
+    if (run === null || isCutOff || run.metering.hasUndatedSamples) return;
     for (const signed of run.readings.pending())
       if (canNeverBeSettled(this.context, this.state, signed)) disk.pending.delete(signed.reading.sequence);
     const waiting = settleableReadings(
@@ -374,7 +377,7 @@ export class MeteredStreet {
       catchUpAcrossReset(gap, run.metering.counterHistory().resets, member, limits),
     );
     for (const span of [
-      ...pendingCatchUps(member, coverage, waiting, terms, run.metering.countedBoundary()),
+      ...pendingCatchUps(member, coverage, waiting, terms, run.metering.countedBoundaries()),
       ...acrossResets,
     ])
       await run.readings.sign({ ...span, time: "synchronised" });

@@ -63,18 +63,45 @@ for (const [maker, edition] of [
     assert.equal([street.notices("a"), spans], [["METER_HOURLY_COUNTERS"], []]);
   });
 
-quarters(
-  "no samples are kept while the clock is not trusted, and a catch-up reading settles that time",
-  async () => {
-    const { street, settled, net } = await home("aidon");
-    street.clock.setTrust("unsynchronised");
-    await street.pass(6);
-    assert.is(street.home("a").run?.metering.hasUndatedSamples, false);
-    street.clock.setTrust("synchronised");
-    await street.pass(8);
-    assert.is(settled(), net(0, 3));
-  },
-);
+/** Returns the energy of each catch-up reading on the ledger, as export and import. */
+const catchUps = ({ blocks }: MeteredStreet) =>
+  blocks
+    .flatMap(({ body }) => body.late)
+    .flatMap(({ signed: { reading } }) => (reading.content.kind === "spanning" ? reading.content.meters : []))
+    .map(({ start, end }) => ({
+      exported: Number(end[1]! - start[1]!),
+      imported: Number(end[0]! - start[0]!),
+    }));
+
+quarters("the hours of a network outage are settled one by one, even if a reset follows", async () => {
+  const { street, meter, flowed } = await home("aidon");
+  street.home("a").isCutOff = true;
+  await street.pass(3 * 4 + 1);
+  meter.registers = [0, 0];
+  await street.pass(2 * 4);
+  street.home("a").isCutOff = false;
+  await street.pass(6);
+  assert.equal(catchUps(street).slice(0, 3), [flowed(0, 1), flowed(1, 2), flowed(2, 3)]);
+});
+
+quarters("counters at the first boundary after a restart end their hour", async () => {
+  const { street, flowed } = await home("aidon");
+  await street.pass(3);
+  street.switchOff("a");
+  street.switchOn("a");
+  await street.pass(7);
+  assert.equal(catchUps(street), [flowed(0, 1), flowed(1, 2)]);
+});
+
+quarters("a clock that is trusted between the hour and its late counters loses no hour", async () => {
+  const { street, flowed } = await home("kamstrup");
+  await street.pass(1);
+  street.clock.setTrust("unsynchronised");
+  await street.pass(7);
+  street.clock.setTrust("synchronised");
+  await street.pass(7);
+  assert.equal(catchUps(street), [flowed(0, 1), flowed(1, 2), flowed(2, 3)]);
+});
 
 quarters("a lost list, a repeated list and a restart delay energy, but lose none", async () => {
   const { street, meter, settled, net } = await home("aidon");
@@ -187,6 +214,64 @@ hours("each hour is traded with its true energy, and a late list is settled late
   assert.equal([street.traded("b"), street.notices("a")], [["silent", "silent"], []]);
 });
 
+const outages = suite("a reboot during a network outage");
+
+/** The error of a clock that nothing has set. It is no whole number of intervals. */
+const UNSET_MS = -3 * HOUR_MS - 433_000;
+
+for (const [maker, intervalMs] of [
+  ["aidon", HOUR_MS / 4],
+  ["kaifa", HOUR_MS],
+  ["iskra", HOUR_MS / 4],
+] as const)
+  outages(
+    `leaves ${maker} with a reading from each counter to the next, at intervals of ${intervalMs} ms`,
+    async () => {
+      const street = new MeteredStreet({ a: ["grid"] }, { intervalMs });
+      const meter = new HourlyMeter(street.gatewayClock(), maker, bothWays, "");
+      const perHour = HOUR_MS / intervalMs;
+      street.meter("a").driver = meter.meter;
+      await (await street.start()).pass(3 * perHour);
+      const reboot = meter.truth.size;
+
+      street.switchOff("a");
+      street.home("a").isCutOff = true;
+      street.clock.setTrust("unsynchronised");
+      street.clockErrorMs = UNSET_MS;
+      meter.gatewayAheadMs = UNSET_MS;
+      street.switchOn("a");
+      await street.pass(3 * perHour);
+      const end = meter.truth.size;
+
+      street.home("a").isCutOff = false;
+      street.clock.setTrust("synchronised");
+      street.clockErrorMs = 0;
+      meter.gatewayAheadMs = 0;
+      await street.pass(5);
+
+      // The final settlement trades a late reading of up to an hour in the time that it names.
+      const counters = [...meter.truth]
+        .map(([atMs, registers]) => ({ atMs, registers }))
+        .slice(reboot - 1, end);
+      const flowed = counters.slice(1).map((to, at) => ({ from: counters[at], to }));
+      const stated = street.blocks
+        .flatMap(({ body }) => body.late)
+        .flatMap(({ signed: { reading } }) => {
+          const { content, interval } = reading;
+          if (content.kind === "missing") return [];
+          const first = content.kind === "spanning" ? content.from : interval;
+          return {
+            from: { atMs: first * intervalMs, registers: content.meters[0]!.start.map(Number) },
+            to: { atMs: (interval + 1) * intervalMs, registers: content.meters[0]!.end.map(Number) },
+          };
+        })
+        .filter(({ from, to }) => from.atMs >= counters[0]!.atMs && to.atMs <= counters.at(-1)!.atMs)
+        .sort((one, other) => one.from.atMs - other.from.atMs);
+      assert.ok(flowed.length >= 3);
+      assert.equal(stated, flowed);
+    },
+  );
+
 const watched = suite("a meter whose counters are awaited");
 
 watched("is not silent while its other lists arrive, and is silent without them", async () => {
@@ -209,4 +294,5 @@ watched("is not silent while its other lists arrive, and is silent without them"
 
 quarters.run();
 hours.run();
+outages.run();
 watched.run();

@@ -68,7 +68,7 @@ async function world(wrapOutbox: (outbox: Outbox) => Outbox = (outbox) => outbox
     pool.add(signed);
   };
   const onFault = (error: unknown) => void faults.push(error);
-  const metering = { hasUndatedSamples: false, countedBoundary: () => null, counterHistory: () => ({}) };
+  const metering = { hasUndatedSamples: false, countedBoundaries: () => [], counterHistory: () => ({}) };
   const service = new LateReadings({
     context,
     self: self.id,
