@@ -5,6 +5,7 @@
 
 import { join } from "node:path";
 import { clockNoteFiles } from "../adapters/clock/clockNoteFiles.ts";
+import { undatedSampleFile } from "../adapters/clock/undatedSampleFile.ts";
 import { countPending, openOutbox, readLastRelease } from "../adapters/journal/fileOutbox.ts";
 import { readJournal } from "../adapters/journal/journalFile.ts";
 import { OUTBOX_JOURNAL } from "../adapters/journal/outboxRecord.ts";
@@ -104,6 +105,7 @@ export async function openDisk({ dataDirectory, profile }: Config, closers: Clos
     neighboursNote: neighboursNoteFile(dataDirectory),
     uploadNoticeStore: uploadNoticeFiles(dataDirectory),
     baselineStore: durableFile(join(dataDirectory, "baselines.cbor")),
+    undatedSampleStore: undatedSampleFile(join(dataDirectory, "undated-samples")),
     ...openRings(dataDirectory, profile, closers),
   };
   return {

@@ -30,6 +30,7 @@ import type { StartProgress } from "../ports/startProgress.ts";
 import type { SurplusConsentStore } from "../ports/surplusConsent.ts";
 import type { NamedAddress, RosterEntry, Transport, UnknownCallers } from "../ports/transport.ts";
 import type { Treasury } from "../ports/treasury.ts";
+import type { UndatedSampleStore } from "../ports/undatedSampleStore.ts";
 import type { UpdateReport } from "../ports/updateReport.ts";
 import type { UploadNoticeStore } from "../ports/uploadNoticeStore.ts";
 import type { VoteJournal } from "../ports/voteJournal.ts";
@@ -73,6 +74,8 @@ export type AgentModules = OpenRecords &
     readonly counterSeriesStore?: CounterSeriesStore;
     /** Stores the first registers until a reading states them. Absent if nothing is persisted. */
     readonly baselineStore?: CounterSeriesStore;
+    /** Keeps the samples that wait for a trusted clock over a restart. Absent if nothing is persisted. */
+    readonly undatedSampleStore?: UndatedSampleStore;
     /** Stores the comparison of each meter's counters with its power. If absent, they are not compared. */
     readonly counterCheckStore?: CounterSeriesStore;
     /** Stores the energy that the meters did not count. Absent if nothing is persisted. */

@@ -20,6 +20,11 @@ import { CounterSeries } from "./metering/counterSeries.ts";
 import { type LostReadings, lostReadingsOf } from "./metering/lostReadings.ts";
 import { MeterRecords, type MeterRecordsModules } from "./metering/meterRecords.ts";
 import { type Profile, profileOf } from "./metering/profile.ts";
+import {
+  type OwnStoredSamples,
+  openStoredSamples,
+  type StoredSamplesModules,
+} from "./metering/storedSamples.ts";
 import { AddressBook } from "./network/addressBook.ts";
 import { type CatchUpReport, catchUpReport } from "./network/catchUpReport.ts";
 import { DirectoryKeeper, type DirectoryModules } from "./network/directoryKeeper.ts";
@@ -65,6 +70,7 @@ export type SharedServices = Omit<AgentModules, "self" | "profile" | "clock"> & 
   readonly counterSeries: CounterSeries;
   readonly meterRecords: MeterRecords;
   readonly baselineOf?: BaselineOf | undefined;
+  readonly storedSamples?: OwnStoredSamples | undefined;
   readonly publisher: Publisher;
   readonly transactionPool: TransactionPool;
   readonly refusals: Refusals;
@@ -127,10 +133,13 @@ export async function startSharedServices(modules: AgentModules, closers: Closer
 
 async function meterRecordsOf(
   modules: Parameters<typeof profileOf>[0] &
-    Pick<AgentModules, "counterSeriesStore" | "baselineStore"> &
+    Pick<AgentModules, "counterSeriesStore" | "baselineStore" | "undatedSampleStore"> &
+    StoredSamplesModules &
     MeterRecordsModules,
   closers: Closers,
-): Promise<Pick<SharedServices, "profile" | "counterSeries" | "meterRecords" | "baselineOf">> {
+): Promise<
+  Pick<SharedServices, "profile" | "counterSeries" | "meterRecords" | "baselineOf" | "storedSamples">
+> {
   const counterSeries = new CounterSeries(modules.counterSeriesStore, modules.logger);
   closers.push(() => counterSeries.stop());
   await counterSeries.start(modules.clock);
@@ -138,7 +147,9 @@ async function meterRecordsOf(
   closers.push(() => meterRecords.stop());
   await meterRecords.start();
   const baselineOf = modules.baselineStore && (await openBaselines(modules.baselineStore, modules.logger));
-  return { profile: profileOf(modules), counterSeries, meterRecords, baselineOf };
+  const storedSamples =
+    modules.undatedSampleStore && (await openStoredSamples(modules.undatedSampleStore, modules));
+  return { profile: profileOf(modules), counterSeries, meterRecords, baselineOf, storedSamples };
 }
 
 function presenceOf(

@@ -86,7 +86,10 @@ export function startMetering(modules: SharedServices, parts: MeteringParts, clo
     closers.push(() => profile.stop());
     profile.start((place, sample) => metering.believes(place, sample));
   }
-  closers.push(async () => metering.stop());
+  closers.push(
+    () => metering.storeUndatedSamples(),
+    async () => metering.stop(),
+  );
   // A new home's first interval begins before the block that precedes it is committed.
   const stopWaiting = onceAdmitted(ledger, self, () => metering.start(), ACTIVE_AFTER);
   const stopFollowing = followMeters(modules);

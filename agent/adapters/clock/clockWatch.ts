@@ -17,7 +17,7 @@ import {
   wasSetInThisBoot,
 } from "./clockEvidence.ts";
 
-const BOOT_ID_FILE = "/proc/sys/kernel/random/boot_id";
+export const BOOT_ID_FILE = "/proc/sys/kernel/random/boot_id";
 /** Time between two checks of the marker files. */
 const CHECK_EVERY_MS = 10_000;
 /** Querying a daemon starts a process, so only one in this many checks does it. */

@@ -47,9 +47,8 @@ export function createMetering(modules: OwnMeteringModules, enrolled: RosterMemb
     counters: counterFacts(context.genesis, state, enrolled, modules.readings.pending, meters),
     // Evaluated at each boundary, because a ledger that is being refetched gradually learns what was signed
     // before.
-    signableIntervals: () => {
-      const { nextInterval, members } = ledger.state;
-      const settledSequence = members.get(enrolled.id)?.sequence ?? 0;
+    signableIntervals: (nextInterval = ledger.state.nextInterval) => {
+      const settledSequence = ledger.state.members.get(enrolled.id)?.sequence ?? 0;
       return signableIntervals(
         outboxOf(outbox, enrolled.id),
         { nextInterval, settledSequence },

@@ -79,6 +79,11 @@ export class MeteringService {
     this.#cancel();
   }
 
+  /** Stores the samples that still wait for a trusted clock, for the next run. Call this after {@link stop}. */
+  storeUndatedSamples(): Promise<void> {
+    return this.#undated.store();
+  }
+
   /** True from the first sample without a trusted clock until the readings of that time are signed. */
   get hasUndatedSamples(): boolean {
     return this.#undated.hasSamples;

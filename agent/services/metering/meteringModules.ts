@@ -12,15 +12,16 @@ import type { MeteredMeter } from "./meterReader.ts";
 import type { MeterRecords } from "./meterRecords.ts";
 import type { CounterFacts, StatedCounters } from "./ownCounters.ts";
 import type { OwnReadings } from "./ownReadings.ts";
-import type { IsSignable } from "./signableIntervals.ts";
+import type { IsSignable, SignableIntervals } from "./signableIntervals.ts";
+import type { OwnStoredSamples } from "./storedSamples.ts";
 
 /** The settings of the metering service. */
 export type MeteringOptions = {
   readonly connectionRatingW: number;
   readonly genesis: GenesisBody;
   readonly counters: CounterFacts;
-  /** Returns a test for the intervals that may currently be signed. */
-  readonly signableIntervals: () => IsSignable;
+  /** Returns a test for the intervals that may currently be signed, or could if the ledger had stopped before `from`. */
+  readonly signableIntervals: (from?: IntervalIndex) => SignableIntervals;
   /** Returns the current serial number at an index of the enrolment, or null if there is none. */
   readonly enrolledSerial: (meterIndex: number) => string | null;
 };
@@ -37,6 +38,8 @@ export type MeteringModules = {
   readonly meterRecords?: MeterRecords;
   /** Absent if nothing is persisted. */
   readonly baseline?: OwnBaseline | undefined;
+  /** The undated samples of the gateway's own home. Absent if nothing is persisted. */
+  readonly storedSamples?: OwnStoredSamples | undefined;
   /** Receives each reading once it is stored durably. */
   readonly onReading: (signed: SignedReading) => void;
   readonly logger: Logger;

@@ -13,6 +13,9 @@ import { pendingIn } from "./ownReadings.ts";
 /** Returns true for an interval that could be signed at the time this function was created. */
 export type IsSignable = (interval: IntervalIndex) => boolean;
 
+/** Such a test, with the first interval after all those that were closed or signed. */
+export type SignableIntervals = IsSignable & { readonly first: IntervalIndex };
+
 /**
  * Returns a test for the intervals that may currently be signed.
  *
@@ -28,9 +31,11 @@ export function signableIntervals(
   outbox: Pick<Outbox, "pending">,
   ledger: { readonly nextInterval: IntervalIndex; readonly settledSequence: number },
   heard: IntervalIndex | null,
-): IsSignable {
+): SignableIntervals {
   const stated = new Set(pendingIn(outbox).flatMap((own) => (isCatchUp(own) ? [] : own.reading.interval)));
   const pending = () => outbox.pending().filter(({ sequence }) => sequence > ledger.settledSequence);
   const first = firstUnsigned({ pending }, ledger, heard);
-  return (interval) => !stated.has(interval) && (interval >= first || interval === ledger.nextInterval);
+  const isSignable: IsSignable = (interval) =>
+    !stated.has(interval) && (interval >= first || interval === ledger.nextInterval);
+  return Object.assign(isSignable, { first });
 }

@@ -5,44 +5,56 @@
  */
 import type { IntervalIndex } from "../../core/units.ts";
 import type { Cancel, ClockTrust } from "../../ports/clock.ts";
+import type { LoadedSamples } from "../../ports/undatedSampleStore.ts";
 import type { Boundary, MeteringModules, MeteringOptions } from "./meteringModules.ts";
 import type { MeterReader } from "./meterReader.ts";
-import type { IsSignable } from "./signableIntervals.ts";
+import type { IsSignable, SignableIntervals } from "./signableIntervals.ts";
 import { type BoundaryAnswers, UndatedSamples } from "./undatedSamples.ts";
 
 /** A boundary whose samples have not been judged yet. */
 export type BoundaryRead = BoundaryAnswers & Pick<Boundary, "isSignable" | "isDatedLater">;
 
 /** The dependencies of {@link UndatedMetering}. */
-export type UndatedMeteringModules = Pick<MeteringModules, "meters" | "clock" | "logger" | "onFault"> & {
+export type UndatedMeteringModules = Pick<
+  MeteringModules,
+  "meters" | "clock" | "logger" | "storedSamples" | "onFault"
+> & {
   readonly reader: Pick<MeterReader, "readOne">;
   nextBoundary(): IntervalIndex;
   hasSwaps(): boolean;
   passBoundary(read: BoundaryRead, trust: ClockTrust): Promise<void>;
 };
 
+/** The samples of a period without a trusted clock, and the intervals that could be signed when it began. */
+type Period = { readonly samples: UndatedSamples; readonly isSignable: SignableIntervals };
+
 /** Takes the place of the reads at the boundaries, for one period without a trusted clock at a time. */
 export class UndatedMetering {
   readonly #options: MeteringOptions;
   readonly #modules: UndatedMeteringModules;
+  /** The bus of a site cannot be read so often. */
+  readonly #isHome: boolean;
+  /** The period that has not been dated yet. It may have begun in an earlier run. */
+  #period: Period | null;
   #cancel: Cancel = () => {};
-  #hasSamples = false;
+  #isDating = false;
   #isStopped = false;
 
   constructor(options: MeteringOptions, modules: UndatedMeteringModules) {
     this.#options = options;
     this.#modules = modules;
+    this.#isHome = modules.meters.some(({ point }) => point === undefined);
+    const loaded = this.#isHome ? modules.storedSamples?.take() : null;
+    this.#period = loaded ? this.#newPeriod(loaded) : null;
   }
 
   get hasSamples(): boolean {
-    return this.#hasSamples;
+    return this.#period !== null || this.#isDating;
   }
 
-  /** Returns true while samples must be kept until the clock can date them. The bus of a site cannot be read so often. */
+  /** Returns true if samples must be kept until the clock can date them, or wait for their dates. */
   isNeeded(): boolean {
-    const { clock, meters } = this.#modules;
-    const isHome = meters.some(({ point }) => point === undefined);
-    return clock.trust() === "unsynchronised" && isHome;
+    return this.#period !== null || (this.#isHome && this.#modules.clock.trust() === "unsynchronised");
   }
 
   /** @param onEnd is called once the readings of this period are signed */
@@ -55,16 +67,30 @@ export class UndatedMetering {
     this.#cancel();
   }
 
-  async #meter(): Promise<void> {
-    const { clock, meters, logger, reader, nextBoundary, onFault } = this.#modules;
-    const samples = new UndatedSamples(meters, this.#options.genesis.intervalMs, clock);
-    const terms = this.#options.counters.terms(nextBoundary());
-    // The neighbours will have closed these intervals by the time at which they are signed.
-    const isSignable = this.#options.signableIntervals();
-    this.#hasSamples = true;
-    logger.warn("reading.withheld", { clock: clock.trust() });
+  /** Stores the samples that have not been dated, if there are any. */
+  async store(): Promise<void> {
+    if (this.#period === null) return;
+    const { samples, isSignable } = this.#period;
+    await this.#modules.storedSamples?.keep({ firstSignable: isSignable.first, series: samples.stored() });
+  }
 
-    while ((this.isNeeded() || samples.areCountersDue()) && !this.#isStopped) {
+  #newPeriod(loaded?: LoadedSamples): Period {
+    const { genesis, signableIntervals } = this.#options;
+    const samples = new UndatedSamples(this.#modules.meters, genesis.intervalMs, this.#modules.clock);
+    if (loaded !== undefined) samples.restore(loaded);
+
+    // The neighbours will have closed these intervals by the time at which they are signed.
+    return { samples, isSignable: signableIntervals(loaded?.firstSignable) };
+  }
+
+  async #meter(): Promise<void> {
+    const { clock, logger, reader, storedSamples, nextBoundary, onFault } = this.#modules;
+    this.#period ??= this.#newPeriod();
+    const { samples, isSignable } = this.#period;
+    const terms = this.#options.counters.terms(nextBoundary());
+    if (clock.trust() === "unsynchronised") logger.warn("reading.withheld", { clock: clock.trust() });
+
+    while ((clock.trust() === "unsynchronised" || samples.areCountersDue()) && !this.#isStopped) {
       samples
         .take((metered, place, before) => reader.readOne(metered, place, before, terms, "undated"))
         .catch(onFault);
@@ -73,8 +99,12 @@ export class UndatedMetering {
       });
     }
 
+    // Once one of their readings may be signed, the samples must not reach another run, which would sign it again.
+    this.#period = null;
+    this.#isDating = true;
     await this.#passDated(samples.boundaries(), isSignable);
-    this.#hasSamples = false;
+    await storedSamples?.keep(null);
+    this.#isDating = false;
   }
 
   /** Passes the boundaries that the clock has just dated, unless their dates are in doubt. */

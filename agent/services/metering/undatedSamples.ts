@@ -3,8 +3,8 @@
  *
  * Nobody knows yet where the interval boundaries are. The meters are therefore read so often that every moment has a
  * sample within the tolerance of a boundary, and nothing needs to be interpolated. A meter that sends its counters at
- * fixed times gives only those, and they belong to the nearest such time. The samples stay in memory, because only the
- * monotonic clock of this run can date them.
+ * fixed times gives only those, and they belong to the nearest such time. Only the monotonic clock can date the
+ * samples, so they are of no use after a reboot.
  *
  * @source docs/reference/clock.md, "Metering without a trusted clock"
  */
@@ -15,6 +15,7 @@ import { MAX_PENDING_READINGS } from "../../core/metering/outboxLimits.ts";
 import type { MissingReason } from "../../core/metering/reading.ts";
 import { type IntervalIndex, intervalIndex, unixMs, wh } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
+import type { LoadedSamples, StoredSeries } from "../../ports/undatedSampleStore.ts";
 import type { ReadMeter } from "./frameKeeper.ts";
 import { type MeteredMeter, maySleep } from "./meterReader.ts";
 
@@ -67,6 +68,26 @@ export class UndatedSamples {
       count: 0,
       reason: "sample-off-boundary",
       isReading: false,
+    }));
+  }
+
+  /** Continues the samples of an earlier run with the same meters. Call this before {@link take}. */
+  restore({ series: stored, shiftMs }: LoadedSamples): void {
+    for (const [place, series] of this.#series.entries()) {
+      const { numbers = [], periodMs } = stored[place] ?? {};
+      series.numbers.set(numbers);
+      series.count = numbers.length / FIELDS;
+      series.periodMs = periodMs;
+      for (let sample = 0; sample < series.count; sample++)
+        series.numbers[sample * FIELDS] = timeOf(series, sample) + shiftMs;
+    }
+  }
+
+  /** Returns each meter's samples in the form in which they are stored. */
+  stored(): readonly StoredSeries[] {
+    return this.#series.map(({ numbers, count, periodMs }) => ({
+      numbers: numbers.subarray(0, count * FIELDS),
+      periodMs,
     }));
   }
 

@@ -94,6 +94,7 @@ export type StreetOptions = {
     | "profile"
     | "admission"
     | "baselineStore"
+    | "undatedSampleStore"
     | "meterRecordStore"
     | "mismatchReportStore"
     | "openRecords"

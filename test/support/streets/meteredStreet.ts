@@ -32,6 +32,7 @@ import { pendingCatchUps } from "../../../agent/core/metering/pendingCatchUps.ts
 import { round, unixMs, watts, wh } from "../../../agent/core/units.ts";
 import type { Clock } from "../../../agent/ports/clock.ts";
 import type { Meter } from "../../../agent/ports/meter.ts";
+import type { StoredSamples } from "../../../agent/ports/undatedSampleStore.ts";
 import { swapMeter } from "../../../agent/services/duties/meterSwaps.ts";
 import { CounterSeries } from "../../../agent/services/metering/counterSeries.ts";
 import { createMetering } from "../../../agent/services/metering/createMetering.ts";
@@ -95,6 +96,8 @@ type Home = {
   } | null;
   /** The file of the counter series. */
   seriesFile?: Uint8Array;
+  /** The undated samples that the agent stored when it stopped. */
+  storedSamples?: Omit<StoredSamples, "key"> | null;
   /** The records that the next start of the gateway uses. */
   meterRecords?: MeterRecords;
   /** If true, the home keeps metering, but its readings reach nobody. */
@@ -171,7 +174,15 @@ export class MeteredStreet {
     this.home(name).run = null;
   }
 
-  switchOn(name: string): void {
+  /** Restarts a home's agent within one boot. */
+  async restartAgent(name: string): Promise<void> {
+    const { metering } = this.home(name).run!;
+    this.switchOff(name);
+    await metering.storeUndatedSamples();
+    this.switchOn(name, this.home(name).storedSamples);
+  }
+
+  switchOn(name: string, stored?: Home["storedSamples"]): void {
     const home = this.home(name);
     const trueClock = this.gatewayClock();
     const clock = { ...trueClock, nowMs: () => unixMs(trueClock.nowMs() + this.clockErrorMs) };
@@ -197,6 +208,10 @@ export class MeteredStreet {
     const around = {
       counterSeries,
       ...(home.meterRecords && { meterRecords: home.meterRecords }),
+      storedSamples: {
+        take: () => (stored ? { ...stored, key: "", shiftMs: 0 } : null),
+        keep: async (storedSamples: Home["storedSamples"]) => void Object.assign(home, { storedSamples }),
+      },
       frames: memoryFrames(),
       logger: home.log,
       onReading: () => {},

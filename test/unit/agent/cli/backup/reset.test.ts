@@ -49,6 +49,7 @@ const MADE = [
   "dht-nodes.json",
   "prices.queue",
   "clock-set",
+  "undated-samples",
   "bill.yaml",
 ];
 const FOLDERS = ["keys", "ledger", "ledger.damaged-1766174400000", "frames", "profile", "definitions"];

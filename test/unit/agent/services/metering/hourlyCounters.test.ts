@@ -103,6 +103,17 @@ quarters("a clock that is trusted between the hour and its late counters loses n
   assert.equal(catchUps(street), [flowed(0, 1), flowed(1, 2), flowed(2, 3)]);
 });
 
+quarters("counters that were stored at a restart of the agent are dated without newer ones", async () => {
+  const { street, flowed } = await home("aidon");
+  await street.pass(1);
+  street.clock.setTrust("unsynchronised");
+  await street.pass(9);
+  street.clock.setTrust("synchronised");
+  await street.restartAgent("a");
+  await street.pass(4);
+  assert.equal(catchUps(street), [flowed(0, 1), flowed(1, 2), flowed(2, 3)]);
+});
+
 quarters("a lost list, a repeated list and a restart delay energy, but lose none", async () => {
   const { street, meter, settled, net } = await home("aidon");
   meter.fault = "loses";

@@ -134,6 +134,31 @@ clocks("samples from before a closing of the gap are not taken for a reset", asy
   assert.not.ok(log.events.some(({ event }) => event === "meter.doubted"));
 });
 
+clocks(
+  "a restart of the agent keeps the samples of intervals that its ledger has closed meanwhile",
+  async () => {
+    const lateIf = async (restarts: boolean) => {
+      const street = await new MeteredStreet({ a: ["consumption"] }).start();
+      await street.pass(2, { a: [1_000] });
+      street.switchOff("a");
+      street.clock.setTrust("unsynchronised");
+      street.switchOn("a");
+      await street.pass(4, { a: [700] });
+      if (restarts) await street.restartAgent("a");
+      await street.pass(2, { a: [300] });
+      street.clock.setTrust("synchronised");
+      await street.pass(3);
+      return street.blocks
+        .flatMap(({ body }) => body.late)
+        .flatMap(({ signed: { reading } }) =>
+          reading.content.kind === "measured" ? Number(reading.content.consumed) : [],
+        );
+    };
+    assert.equal(await lateIf(false), [700, 700, 700, 300, 300]);
+    assert.equal(await lateIf(true), [700, 700, 700, 300, 300]);
+  },
+);
+
 clocks("a meter that nets a swinging power is not taken for one that stands still", async () => {
   const readingsIf = async (powerAt: (sample: number) => number) => {
     const street = new MeteredStreet({ a: ["grid"] }, { intervalMs: 900_000, timeLapse: 1 });

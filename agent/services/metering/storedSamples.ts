@@ -1,0 +1,51 @@
+/**
+ * Passes a home's undated samples from one run of the agent to the next, unless they no longer apply.
+ *
+ * @source docs/reference/clock.md, "Metering without a trusted clock"
+ */
+import type { MemberId } from "../../core/membership/address.ts";
+import type { Logger } from "../../ports/logger.ts";
+import type { Outbox } from "../../ports/outbox.ts";
+import type { LoadedSamples, StoredSamples, UndatedSampleStore } from "../../ports/undatedSampleStore.ts";
+import type { MeteredMeter } from "./meterReader.ts";
+
+/** The samples of the previous run, and the place for those of this one. */
+export type OwnStoredSamples = {
+  /** Returns the previous run's samples once, and after that null. */
+  readonly take: () => LoadedSamples | null;
+  /** Stores the samples, or deletes them if they are null. A failure is only logged. */
+  readonly keep: (samples: Omit<StoredSamples, "key"> | null) => Promise<void>;
+};
+
+/** The dependencies of {@link openStoredSamples}. */
+export type StoredSamplesModules = {
+  readonly self: MemberId;
+  readonly meters: readonly MeteredMeter[];
+  readonly outbox: Pick<Outbox, "nextSequence">;
+  readonly logger: Logger;
+};
+
+/** Loads the stored samples, and deletes them if they cannot be used. Call this before anything is signed. */
+export async function openStoredSamples(
+  store: UndatedSampleStore,
+  { self, meters, outbox, logger }: StoredSamplesModules,
+): Promise<OwnStoredSamples> {
+  // Samples apply only to the meters from which they were read. A reading that was signed since they were stored may
+  // state one of their intervals, and a second one would be evidence against the home.
+  const sources = meters.map(({ role, definition, port, unitId, serial }) => [
+    role,
+    definition,
+    port,
+    unitId,
+    serial,
+  ]);
+  const key = () => JSON.stringify([self, sources, outbox.nextSequence()]);
+  const keep: OwnStoredSamples["keep"] = (samples) =>
+    store
+      .keep(samples && { ...samples, key: key() })
+      .catch((error: unknown) => logger.error("meter.samples-not-kept", error));
+
+  const usable = [await store.load()].filter((loaded) => loaded?.key === key());
+  if (usable.length === 0) await keep(null);
+  return { take: () => usable.pop() ?? null, keep };
+}
