@@ -1,7 +1,8 @@
 /**
  * Stores the first registers of this gateway's members until a reading states them. Until then, neither the ledger
  * nor the outbox has registers from which the energy of an interruption could be counted. It also stores the first
- * registers after each recent reset, at which a swap that is reported late ends its catch-up reading.
+ * registers after each recent reset, at which a swap that is reported late ends its catch-up reading, and the hourly
+ * counters that wait for theirs.
  *
  * @source docs/reference/protocol/late-energy.md, "A gap without a start boundary"
  */
@@ -24,12 +25,15 @@ export type OwnBaseline = {
   /** Returns the registers after the member's recent resets, oldest first. */
   readonly resets: () => readonly CountedBoundary[];
   readonly setResets: (resets: readonly CountedBoundary[]) => Promise<void>;
+  /** Returns the unsettled counters of a meter that skips boundaries, oldest first. */
+  readonly counted: () => readonly CountedBoundary[];
+  readonly setCounted: (counted: readonly CountedBoundary[]) => Promise<void>;
 };
 
 /** Returns a member's baseline. One that was read from other meters does not count. */
 export type BaselineOf = (member: Pick<RosterMember, "id" | "meters">) => OwnBaseline;
 
-/** Each member can have a baseline, and the other rows are for resets. The oldest rows are dropped first. */
+/** Each member can have a baseline, and the other rows are for resets and hourly counters. The oldest rows are dropped first. */
 const MAX_ROWS = 2 * MAX_MEMBERS;
 const FILE = list(tuple(text(128), text(64), interval, list(list(energy, 2), MAX_METERS)), MAX_ROWS);
 
@@ -54,24 +58,33 @@ export async function openBaselines(store: CounterSeriesStore, logger: Logger): 
       .map((row) => ({ boundary: row[2], registers: row[3] }));
 
   return ({ id, meters }) => {
-    // Registers apply only to the meters from which they were read. The key also tells the two kinds of row apart.
+    // Registers apply only to the meters from which they were read. The key also tells the kinds of row apart.
     const listed = meters.map(({ role, serial }) => [role, serial]);
-    const baselineKey = hashOf(encode(listed));
+    const countedKey = hashOf(encode(["counted", listed]));
     const resetKey = hashOf(encode(["reset", listed]));
+    const baselineKey = hashOf(encode(listed));
 
-    const keep = (baselines: readonly CountedBoundary[], resets: readonly CountedBoundary[]) => {
-      const rowsOf = (key: string, all: readonly CountedBoundary[]): typeof rows =>
-        all.map(({ boundary, registers }) => [id, key, boundary, registers]);
-      const others = rows.filter(([member]) => member !== id);
-      rows = [...others, ...rowsOf(resetKey, resets), ...rowsOf(baselineKey, baselines)].slice(-MAX_ROWS);
+    // Hourly counters come first, because dropping one costs trades but no energy.
+    const keep = (changedKey: string, changed: readonly CountedBoundary[]) => {
+      const own = [countedKey, resetKey, baselineKey].flatMap((key): typeof rows =>
+        (key === changedKey ? changed : get(id, key)).map(({ boundary, registers }) => [
+          id,
+          key,
+          boundary,
+          registers,
+        ]),
+      );
+      rows = [...rows.filter(([member]) => member !== id), ...own].slice(-MAX_ROWS);
       return turns.take(write);
     };
 
     return {
       get: () => get(id, baselineKey)[0] ?? null,
-      set: (baseline) => keep(baseline === null ? [] : [baseline], get(id, resetKey)),
+      set: (baseline) => keep(baselineKey, baseline === null ? [] : [baseline]),
       resets: () => get(id, resetKey),
-      setResets: (resets) => keep(get(id, baselineKey), resets),
+      setResets: (resets) => keep(resetKey, resets),
+      counted: () => get(id, countedKey),
+      setCounted: (counted) => keep(countedKey, counted),
     };
   };
 }

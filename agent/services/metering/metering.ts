@@ -35,7 +35,7 @@ export class MeteringService {
   /** The latest boundary, or null while the clock is not trusted. */
   #start: Boundary | null = null;
   #resets: readonly CountedBoundary[];
-  #counted: readonly CountedBoundary[] = [];
+  #counted: readonly CountedBoundary[];
   /** The meter swaps in intervals that have not been signed yet. */
   #swaps: readonly Omit<MeterSwap, "oldEnd">[] = [];
   #cancel: Cancel = () => {};
@@ -49,6 +49,7 @@ export class MeteringService {
     const stored = modules.meterRecords?.observationsOf(modules.meters) ?? [];
     this.#counters = new OwnCounters(options.counters, modules.logger, stored);
     this.#resets = modules.baseline?.resets() ?? [];
+    this.#counted = modules.baseline?.counted() ?? [];
     this.#signer = new IntervalSigner(options, {
       ...modules,
       schedule: this.#reader.schedule,
@@ -260,23 +261,24 @@ export class MeteringService {
     // Swaps and the baseline change only after the signing, which still needs those of the previous boundary.
     if (this.#start !== null) {
       this.#swaps = this.#swaps.filter((swap) => !done.includes(swap));
-      this.#keepCounted(this.#start);
+      await this.#keepCounted(this.#start);
       await this.#keepBaseline(this.#start);
     }
   }
 
-  /** Keeps registers that no reading states for as long as a catch-up reading that ends there can be traded. */
-  #keepCounted({ boundary, sample, isNewBase }: Boundary): void {
-    const { intervalMs } = this.#options.genesis;
-    const counted = isNewBase ? null : periodicBoundary(boundary, sample, intervalMs);
+  /** Keeps registers that no reading states until a catch-up reading has ended there, or could no longer be traded. */
+  async #keepCounted({ boundary, sample, isNewBase }: Boundary): Promise<void> {
+    const { counters, genesis } = this.#options;
+    const counted = isNewBase ? null : periodicBoundary(boundary, sample, genesis.intervalMs);
     if (counted === null) return;
 
     // Later boundaries come from a clock that has since been set back.
-    const oldest = oldestOpen(boundary, intervalMs);
-    this.#counted = [
-      ...this.#counted.filter((one) => oldest < one.boundary && one.boundary < boundary),
-      counted,
-    ];
+    const oldest = oldestOpen(boundary, genesis.intervalMs);
+    const waiting = this.#counted.filter(
+      ({ boundary: at }) => oldest < at && at < boundary && !counters.isSettled(laterInterval(at, -1)),
+    );
+    this.#counted = [...waiting, counted];
+    await this.#modules.baseline?.setCounted(this.#counted);
   }
 
   /** Adds what the random samples have shown, against which the registers are checked. */

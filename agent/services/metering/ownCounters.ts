@@ -11,6 +11,7 @@ import { type ArrangedMeter, withheldGenerators } from "../../core/membership/me
 import { MAX_METERS } from "../../core/membership/meterRoles.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import { type Counter, checkCounter } from "../../core/metering/counterWatch.ts";
+import { gapAround } from "../../core/metering/coverage.ts";
 import { EXPORT } from "../../core/metering/energy.ts";
 import { type AfterStep, mustJoinGap } from "../../core/metering/gapAfterStep.ts";
 import { isNeverRead } from "../../core/metering/generatorBase.ts";
@@ -41,6 +42,8 @@ export type CounterFacts = {
   readonly solar?: readonly number[];
   /** Returns the counters that earlier runs reported. */
   readonly recalled: () => Counters;
+  /** Returns true for an interval that is closed and lies in no gap. */
+  readonly isSettled: (interval: IntervalIndex) => boolean;
   /** Returns true while a reading that reports a reset is waiting for a block. */
   readonly isResetWaiting: () => boolean;
   /** Returns true if the gap since the last reading needs this interval too, after the clock has stepped back. */
@@ -233,6 +236,8 @@ export function counterFacts(
     solar: member.meters.flatMap(({ role, fuel }, place) =>
       role === "generation" && fuel === "solar" ? place : [],
     ),
+    isSettled: (interval) =>
+      interval < state().nextInterval && !gapAround(settled().coverage, interval, interval),
     isResetWaiting: () =>
       pending().some(
         ({ reading: { content } }) => content.kind === "missing" && content.reason === "register-reset",

@@ -34,6 +34,7 @@ import type { Clock } from "../../../agent/ports/clock.ts";
 import type { Meter } from "../../../agent/ports/meter.ts";
 import type { StoredSamples } from "../../../agent/ports/undatedSampleStore.ts";
 import { swapMeter } from "../../../agent/services/duties/meterSwaps.ts";
+import type { BaselineOf } from "../../../agent/services/metering/baselines.ts";
 import { CounterSeries } from "../../../agent/services/metering/counterSeries.ts";
 import { createMetering } from "../../../agent/services/metering/createMetering.ts";
 import type { MeteringService } from "../../../agent/services/metering/metering.ts";
@@ -98,6 +99,8 @@ type Home = {
   seriesFile?: Uint8Array;
   /** The undated samples that the agent stored when it stopped. */
   storedSamples?: Omit<StoredSamples, "key"> | null;
+  /** The stored registers that the next start of the gateway uses. */
+  baselineOf?: BaselineOf;
   /** The records that the next start of the gateway uses. */
   meterRecords?: MeterRecords;
   /** If true, the home keeps metering, but its readings reach nobody. */
@@ -212,6 +215,7 @@ export class MeteredStreet {
         take: () => (stored ? { ...stored, key: "", shiftMs: 0 } : null),
         keep: async (storedSamples: Home["storedSamples"]) => void Object.assign(home, { storedSamples }),
       },
+      baselineOf: home.baselineOf,
       frames: memoryFrames(),
       logger: home.log,
       onReading: () => {},

@@ -5,6 +5,7 @@ import { readState } from "../../../../../agent/core/ledger/state/state.ts";
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { laterInterval } from "../../../../../agent/core/metering/interval.ts";
 import { meterFaults } from "../../../../../agent/services/health/meterFaults.ts";
+import { openBaselines } from "../../../../../agent/services/metering/baselines.ts";
 import { liveSample, watchMeter } from "../../../../../agent/services/metering/meterWatch.ts";
 import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 import { type HourlyMaker, HourlyMeter } from "../../../../support/fakes/hourlyMeter.ts";
@@ -113,6 +114,35 @@ quarters("counters that were stored at a restart of the agent are dated without 
   await street.pass(4);
   assert.equal(catchUps(street), [flowed(0, 1), flowed(1, 2), flowed(2, 3)]);
 });
+
+quarters(
+  "the hours of an outage before a reboot are settled one by one, and then leave the file",
+  async () => {
+    const { street, flowed } = await home("aidon");
+    const gateway = street.home("a");
+    let file: Uint8Array | null = null;
+    const keep = async (bytes: Uint8Array) => {
+      file = bytes;
+    };
+    const reboot = async () => {
+      street.switchOff("a");
+      gateway.baselineOf = await openBaselines({ load: async () => file, keep }, gateway.log);
+      street.switchOn("a");
+    };
+    await street.pass(1);
+    await reboot();
+    gateway.isCutOff = true;
+    await street.pass(3 * 4);
+    await reboot();
+    gateway.isCutOff = false;
+    await street.pass(2 * 4 + 1);
+    assert.equal(
+      catchUps(street),
+      [0, 1, 2, 3, 4].map((hour) => flowed(hour, hour + 1)),
+    );
+    assert.is(gateway.baselineOf?.(gateway.member).counted().length, 1);
+  },
+);
 
 quarters("a lost list, a repeated list and a restart delay energy, but lose none", async () => {
   const { street, meter, settled, net } = await home("aidon");
