@@ -16,7 +16,6 @@ import { hasLeft } from "../../app/doctor/hasLeft.ts";
 import { readInvitedNames } from "../../app/founding/invitations/invitedNames.ts";
 import { headState } from "../../app/ledger/reader/states.ts";
 import { isAdministratorsGateway } from "../../config/stored/administratorsGateway.ts";
-import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
 import { contextOfNext } from "../../core/ledger/state/context.ts";
@@ -185,11 +184,12 @@ async function accountsOf({ admin, site, dataDirectory, clock }: PageModules) {
   });
 }
 
-/** A gap shows a home's registers and their cost, which a neighbour's password must not open. */
+/**
+ * A gap shows a home's registers and their cost, which a neighbour's password must not open. A site admits only
+ * gateways whose keepers may see every flat.
+ */
 async function mayCloseGaps(modules: PageModules, { households }: HomeFacts): Promise<boolean> {
-  if (isAdministratorsGateway(modules.dataDirectory)) return true;
-  // Only a street lists households. A household with its own gateway can also be part of a site.
-  if (households.length === 0) return keepsSiteAccounts(modules.dataDirectory);
+  if (households.length === 0 || isAdministratorsGateway(modules.dataDirectory)) return true;
   return (await whyNotTreasurer({ kind: "street", street: await accountsOf(modules) })) === null;
 }
 

@@ -17,17 +17,11 @@ import { meterOf } from "../../../agent/demo/site/scenario.ts";
 import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
 import { checkIntervalRow } from "../../../agent/ui/site/checkIntervalRow.ts";
 import { rowVerdict } from "../../../agent/ui/site/rowVerdict.ts";
-import { gapsView } from "../../../agent/web/admin/homeActions.ts";
 import type { HouseholdModules } from "../../../agent/web/householdModules.ts";
 import { MAX_WRONG_CODES } from "../../../agent/web/lockout.ts";
 import { accountPageView, SiteQueries } from "../../../agent/web/site/siteQueries.ts";
 import type { AccountPageView, DayView } from "../../../agent/web/site/siteViews.ts";
-import {
-  agentOver,
-  type BilledHouse,
-  houseInterval,
-  withBilledHouse,
-} from "../../support/accounts/billedHouse.ts";
+import { type BilledHouse, houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { Chromium } from "../../support/browser/chromium.ts";
 import { PHONE, pageFlaws } from "../../support/browser/pageFlaws.ts";
@@ -91,23 +85,6 @@ function withSitePage(
     );
   });
 }
-
-test("a household's own gateway in a site shows no gap of a flat", () =>
-  withBilledHouse(async ({ directory, past, until }) =>
-    withTemporaryDirectory(async (household) => {
-      await until("2025-03-29 01:00");
-      const status = async () => ({ now: new Date().toISOString(), neighbours: [], homes: [] });
-      const agent = { ...agentOver(past), joining: async () => ({ homes: [] }), status };
-      const modules = {
-        admin: { agent: () => agent },
-        site: { ledger: past.ledger, street: async () => past.modules.context },
-        clock: { nowMs: Date.now },
-      };
-      const isWithheld = async (dataDirectory: string) =>
-        (await gapsView({ ...modules, dataDirectory }, "flat-1")).isWithheld;
-      assert.equal([await isWithheld(directory), await isWithheld(household)], [false, true]);
-    }),
-  ));
 
 test("of the API keys, only one for the whole street sees the flats' devices in the present state", () =>
   withTemporaryDirectory(async (directory) => {
