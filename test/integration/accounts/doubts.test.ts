@@ -228,18 +228,63 @@ test("a home pays nothing for its own energy while its inverter is unread, and a
         ["0001", "own-use", true, 11_900],
         ["0002", "own-use", false, 10_600],
         ["0002", "own-use", true, 10_600],
+        // The neighbours have sold all of it except the 300 Wh of five dawns, when they had nothing to spare.
+        ["0003", "neighbour-meter", true, 10_500],
+        ["0004", "neighbour-meter", true, 10_500],
       ],
     );
 
     await ok(`books decide --all ${period} --accept --yes`);
     const all = [...earlier, ...(await bills(`--all ${period}`))];
-    assert.not.ok(all.some(({ account, doubts }) => account === "0003" && doubts));
+    const ofSleeping = all.flatMap(({ account, doubts = [] }) => (account === "0003" ? doubts : []));
+    assert.equal(
+      ofSleeping.map(({ cause }) => cause),
+      ["neighbour-meter"],
+    );
 
     // On each of five days, the home has really bought 7.7 kWh at 0.32 and fed in 12 kWh at 0.08.
     const lines = all.filter(({ account }) => account === "0001").flatMap(({ figures }) => figures.lines);
     const cents = lines.reduce((sum, { microCoins }) => sum + Number(microCoins), 0) / 10_000;
     assert.is(Math.round(cents), 752);
   }, plan);
+});
+
+test("a neighbour's sales to a home whose inverter is unread end as if it had been read", async () => {
+  // The first home uses 3 kWh in each hour. For eight hours a day, its roof gives 1 or 2 kWh and the neighbour's 4 kWh.
+  const first = hourAt("2026-06-01");
+  const isSunny = (hour: number) => hour % 24 > 7 && hour % 24 < 16;
+  const flowsAt = (hour: number) => [
+    [isSunny(hour) ? 1_000 + (hour % 2) * 1_000 : 0, 3_000],
+    [isSunny(hour) ? 4_000 : 0, 0],
+  ];
+  const planted = ["dep1", "dep2", "dep3", "dep4", "dep5", "dep6"].flatMap((name, home) =>
+    Array.from({ length: 5 * 24 }, (_, hour) => [`${name} ${first + hour}`, flowsAt(hour)[home] ?? [0, 0]]),
+  );
+  const plan = { from: "2026-06-01", until: "2026-06-06", planted: Object.fromEntries(planted) };
+
+  const billed = async (unread: readonly Record<"name" | "from" | "to", string>[]) => {
+    const cents: Record<string, number> = {};
+    await withTreasurer(
+      async ({ ok, bills }) => {
+        const all = [...(await bills("--all --from 2026-06-01 --to 2026-06-04"))];
+
+        // The neighbour's bill must not depend on whether the home's bill is issued already.
+        const period = "--from 2026-06-04 --to 2026-06-06";
+        const { doubts = [] }: BillsView = JSON.parse(await ok(`bill --all ${period} --draft --json`));
+        for (const account of ["0001", "0002"]) {
+          const ids = doubts.filter((one) => one.account === account).map(({ id }) => id);
+          if (ids.length > 0) await ok(`books decide ${ids.join(" ")} ${period} --accept --yes`);
+          all.push(...(await bills(`${account} ${period}`)));
+        }
+        for (const { account, figures } of all) cents[account] = (cents[account] ?? 0) + figures.totalCents;
+      },
+      { ...plan, unread },
+    );
+    return cents;
+  };
+
+  const unread = [{ name: "dep1", from: "2026-06-02 04:00", to: "2026-06-05 04:00" }];
+  assert.equal(await billed(unread), await billed([]));
 });
 
 test("a site's bill waits for a wrong meter, and the ledger's balance follows the decision", () =>

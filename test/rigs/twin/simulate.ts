@@ -24,7 +24,7 @@ const MOST_INTERVALS_AFTER = 100;
 const QUIET_INTERVALS = 3;
 
 /** The doubts that an outage of more than 35 days may cause, or a meter that is silent or replaced. */
-const GAP_CAUSES = ["unsettled-gap", "long-gap", "missing-counter", "own-use"];
+const GAP_CAUSES = ["unsettled-gap", "long-gap", "missing-counter", "own-use", "neighbour-meter"];
 
 /** What a run leaves behind. The maps are by home. */
 export type Outcome = {

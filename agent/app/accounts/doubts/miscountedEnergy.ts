@@ -114,7 +114,8 @@ async function findInPeriods(
     if (period.point !== null || cause === "uncounted") continue;
     const meterIn = async (time: Span) => {
       const counted = await countedIn(search, owner, period, time);
-      return { counters: wrongCounters(period, counted), until: counted.until };
+      const counters = wrongCounters(period, counted);
+      return counters.length === 0 ? null : { countersAt: () => counters, until: counted.until };
     };
     await findNeighbourTrades(search, owner, spans, meterIn, {
       isCertain: cause !== "direction",

@@ -1,5 +1,5 @@
 /**
- * Finds what a street's households have gained or lost by trading with a home whose meter counted wrongly.
+ * Finds what a street's households have gained or lost by trading with a home whose meter counted wrongly or was not read.
  *
  * @source docs/reference/doubts.md, "Causes"
  */
@@ -27,8 +27,12 @@ export type WrongCounter = { readonly isExport: boolean } & Readonly<
   Record<"ownWh" | "realWh" | "homeWh", bigint>
 >;
 
-/** `until` is the interval by which the ledger has all readings of the time. */
-export type WrongMeter = { readonly counters: readonly WrongCounter[]; readonly until: number };
+type WrongMeter = {
+  /** Returns the counters whose proportions apply to an interval. */
+  countersAt(interval: number): readonly WrongCounter[];
+  /** The interval by which the ledger has all readings of the time. */
+  readonly until: number;
+};
 
 /** A neighbour's energy in one direction and one interval. */
 type Traded = { withHomeWh: bigint; charged: bigint; withSupplierWh: bigint };
@@ -44,7 +48,7 @@ export async function findNeighbourTrades(
   search: LedgerSearch,
   home: Owner,
   spans: readonly Span[],
-  meterIn: (time: Span) => Promise<WrongMeter>,
+  meterIn: (time: Span) => Promise<WrongMeter | null>,
   { names, isCertain, isExport }: Reported,
 ): Promise<void> {
   const isSale = isExport === undefined ? undefined : !isExport;
@@ -60,19 +64,19 @@ export async function findNeighbourTrades(
         });
 
   for (const whole of merged(open)) {
-    const { counters, until } = await meterIn(whole);
-    if (counters.length === 0) continue;
+    const wrong = await meterIn(whole);
+    if (wrong === null) continue;
 
     const neighbours = open.filter(({ from }) => isWithin(whole, from));
-    for await (const block of blocksIn(search, { from: whole.from, to: until }))
+    for await (const block of blocksIn(search, { from: whole.from, to: wrong.until }))
       for (const one of neighbours)
         for (const line of finalLines(block, one.keys).filter(({ interval }) => isWithin(one, interval)))
           addLine(search, line.given === 0n ? one.purchases : one.sales, line, home);
 
     for (const { part, from, to, meter, purchases, sales } of neighbours)
-      for (const counter of counters) {
-        const { wh, stake } = changeOfTrades(search, part, counter, counter.isExport ? purchases : sales);
-        const known = { from, to, times: [{ from, to, meter }], isSale: !counter.isExport, wh, stake };
+      for (const isSale of [true, false]) {
+        const { wh, stake } = changeOfTrades(search, part, wrong, isSale, isSale ? sales : purchases);
+        const known = { from, to, times: [{ from, to, meter }], isSale, wh, stake };
         const proposed = isCertain && !isPaidToOwnSupplier(search, from) ? stake : 0n;
         if (wh !== 0n) addFinding(search.findings, part, { ...known, cause: "neighbour-meter", proposed });
       }
@@ -102,16 +106,19 @@ function addLine(
 function changeOfTrades(
   search: LedgerSearch,
   part: Part,
-  { isExport, ownWh, realWh, homeWh }: WrongCounter,
+  { countersAt }: WrongMeter,
+  isSale: boolean,
   byInterval: ReadonlyMap<number, Traded>,
 ): Readonly<Record<"wh" | "stake", bigint>> {
-  // The trades also contain the energy of the home's other meters, which stays.
-  const wholeWh = greatest(ownWh, homeWh);
-
   const changes = [...byInterval].flatMap(([from, { withHomeWh, charged, withSupplierWh }]) => {
-    if (withHomeWh <= 0n || ownWh <= 0n) return [];
+    const counter = countersAt(from).find(({ isExport }) => isExport !== isSale);
+    if (withHomeWh <= 0n || counter === undefined || counter.ownWh <= 0n) return [];
+
+    // The trades also contain the energy of the home's other meters, which stays.
+    const { ownWh, realWh, homeWh } = counter;
+    const wholeWh = greatest(ownWh, homeWh);
     const wh = least((withHomeWh * (realWh - ownWh)) / wholeWh, greatest(withSupplierWh, 0n));
-    const alone = supplierCharge(search, { from, to: from + 1 }, withHomeWh, !isExport) ?? charged;
+    const alone = supplierCharge(search, { from, to: from + 1 }, withHomeWh, isSale) ?? charged;
     return { wh, stake: inCurrencyOf(search, part, ((charged - alone) * wh) / withHomeWh, from) };
   });
   return { wh: totalOf(changes, ({ wh }) => wh), stake: totalOf(changes, ({ stake }) => stake) };

@@ -27,6 +27,7 @@ import {
   unstatedTimes,
 } from "./ledgerSearch.ts";
 import { isMiscounted } from "./miscountedEnergy.ts";
+import { findNeighbourTrades, type WrongCounter } from "./neighbourTrades.ts";
 import { byEarlierAmounts } from "./proposedEnergy.ts";
 import { usualGeneration } from "./usualEnergy.ts";
 
@@ -76,20 +77,22 @@ export async function findOwnUse(
   lates: readonly LateReading[],
 ): Promise<void> {
   const unread = generations.filter((one) => !isSleep(search, one));
+  const names = meterNames(owner);
 
   // Several generators can be unread at the same time, and together they replace each purchase only once.
   for (const whole of merged(unread)) {
-    const unstated = await unstatedTimes(search, owner, CAUSE, whole, meterNames(owner));
-    if (unstated.length === 0) continue;
+    // The purchases of a late reading are in the block that has settled it.
+    const overlapping = lates.filter(({ from, to }) => from < whole.to && whole.from < to);
+    const until = overlapping.reduce((latest, { booked }) => Math.max(latest, booked), whole.to) + 1;
 
-    const purchases = await purchasesIn(search, owner, whole, lates);
+    const purchases = await purchasesIn(search, owner, whole, until);
     const own = unread.filter(({ from }) => isWithin(whole, from));
     const generatedWh = totalOf(own, ({ wh }) => wh);
 
     // The doubt about a wrong counter changes the same purchases or the same generation.
     const generated = isMiscounted(search, owner, whole) ? null : await spread(search, owner, own);
 
-    for (const { part, meter, ...open } of unstated)
+    for (const { part, meter, ...open } of await unstatedTimes(search, owner, CAUSE, whole, names))
       for (const { time, figures } of await byEarlierAmounts(search, part, open)) {
         const bought = [...purchases].filter(([at, { wh }]) => isWithin(time, at) && wh > 0n);
         const boughtWh = totalOf(bought, ([, { wh }]) => wh);
@@ -101,7 +104,19 @@ export async function findOwnUse(
         for (const one of boughtWh > 0n ? found : [])
           addFinding(search.findings, part, { ...time, ...one, cause: CAUSE, times: [{ ...time, meter }] });
       }
+
+    // The neighbours have sold a part of what the home takes back.
+    if (generated === null) continue;
+    const wrong = { countersAt: (at: number) => [realPurchase(purchases.get(at), generated.get(at))], until };
+    const reported = { names, isCertain: true, isExport: false };
+    await findNeighbourTrades(search, owner, [whole], async () => wrong, reported);
   }
+}
+
+/** Returns what a home was charged for in an interval, and what remains of that after its own use. */
+function realPurchase(bought: Charged | undefined, generated: Charged | undefined): WrongCounter {
+  const ownWh = bought?.wh ?? 0n;
+  return { isExport: false, ownWh, realWh: ownWh - least(ownWh, generated?.wh ?? 0n), homeWh: ownWh };
 }
 
 /** Returns the price with which the final settlement replaces the ledger's, which has forgotten prices after 35 days. */
@@ -125,15 +140,10 @@ async function purchasesIn(
   search: LedgerSearch,
   { keys }: Owner,
   time: Span,
-  lates: readonly LateReading[],
+  until: number,
 ): Promise<ByInterval> {
-  // The purchases of a late reading are in the block that has settled it.
-  const last = lates
-    .filter(({ from, to }) => from < time.to && time.from < to)
-    .reduce((latest, { booked }) => Math.max(latest, booked), time.to);
-
   const purchases: ByInterval = new Map();
-  for await (const block of blocksIn(search, { ...time, to: last + 1 }))
+  for await (const block of blocksIn(search, { ...time, to: until }))
     for (const line of finalLines(block, keys)) {
       const { kind, interval, received } = line;
       if (PURCHASES.includes(kind) && isWithin(time, interval) && !isPaidToOwnSupplier(search, interval))
