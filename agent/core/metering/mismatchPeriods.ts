@@ -131,10 +131,12 @@ function withSteadyFactor(period: MismatchPeriod, before: MismatchPeriod | undef
   return isClose ? { ...period, factorPpm: before.factorPpm } : period;
 }
 
-/** A meter that fails again and again must not displace the only period of another one. */
+/** A meter that fails again and again must not displace the only period of another one, or one that still lasts. */
 function oldestOfCommonestMeter(sorted: readonly MismatchPeriod[]): number {
   const counts = new Map<string, number>();
   for (const period of sorted) counts.set(meterKey(period), (counts.get(meterKey(period)) ?? 0) + 1);
   const most = Math.max(...counts.values());
-  return sorted.findIndex((period) => counts.get(meterKey(period)) === most);
+  const isCommonest = (period: MismatchPeriod) => counts.get(meterKey(period)) === most;
+  const ended = sorted.findIndex((period) => isCommonest(period) && period.to !== null);
+  return ended === -1 ? sorted.findIndex(isCommonest) : ended;
 }

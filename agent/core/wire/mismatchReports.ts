@@ -26,6 +26,7 @@ import {
   MAX_FACTOR_PPM,
   MAX_MISMATCH_PERIODS,
   type MismatchPeriod,
+  periodKey,
 } from "../metering/mismatchPeriods.ts";
 import { SIGNATURE_BYTES, signBytes, type Verify } from "../signature.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
@@ -36,7 +37,7 @@ export type MemberMismatches = { readonly member: MemberId; readonly periods: re
 export type MismatchClaim = MemberMismatches & { readonly counter: number };
 export type MismatchReport = MismatchClaim & { readonly signature: Uint8Array };
 
-/** What a gateway keeps on disk. A former member's key is no longer known, so its periods are not passed on. */
+/** What a gateway keeps on disk. `former` has the periods that are in no report any more, and is not passed on. */
 export type KeptReports = {
   readonly reports: readonly MismatchReport[];
   readonly former: readonly MemberMismatches[];
@@ -46,6 +47,9 @@ export type KeptReports = {
 export const MAX_MISMATCH_REPORTS_BYTES = 1_048_576;
 export const MAX_KEPT_REPORTS_BYTES = 4 * MAX_MISMATCH_REPORTS_BYTES;
 export const MAX_MISMATCH_COUNTER = 2 ** 31;
+
+/** A counter has at most one jump in two intervals, so this lasts for 42 days of quarter hours in the worst case. */
+const MAX_FORMER_PERIODS = 2_048;
 
 const CAUSES = ["scale", "direction", "exchanged"] as const satisfies readonly MismatchPeriod["cause"][];
 const periodsDecoder = list(periodDecoder, MAX_MISMATCH_PERIODS);
@@ -82,15 +86,27 @@ export function validateMismatchReport(
     : reject("MISMATCH_REPORT_FORGED", report.member);
 }
 
-/** Replaces the kept reports. A member that no longer has one keeps its periods, which end by `interval`. */
+/**
+ * Replaces the kept reports. A bill may still need a period that they no longer have, because a report was full or its
+ * member has left. Such a period is kept, and ends by `interval`.
+ */
 export function withReports(
   before: KeptReports,
   reports: readonly MismatchReport[],
   interval: number,
 ): KeptReports {
-  const former = [...before.former, ...before.reports]
-    .filter(({ member }) => !reports.some((report) => report.member === member))
-    .map(({ member, periods }) => ({ member, periods: periods.map((one) => endedBy(one, interval)) }));
+  const known = Map.groupBy([...before.former, ...before.reports], ({ member }) => member);
+  const former = [...known].flatMap(([member, lists]) => {
+    const reported = new Set(reports.find((report) => report.member === member)?.periods.map(periodKey));
+    const dropped = lists
+      .flatMap(({ periods }) => periods.filter((one) => !reported.has(periodKey(one))))
+      .slice(-MAX_FORMER_PERIODS)
+      .map((one) => endedBy(one, interval));
+
+    // Earlier releases read the file only if no list is longer than a report.
+    const parts = Map.groupBy(dropped, (_, at) => Math.floor(at / MAX_MISMATCH_PERIODS));
+    return [...parts.values()].map((periods) => ({ member, periods }));
+  });
   return { reports, former: former.slice(-MAX_MEMBERS) };
 }
 

@@ -143,7 +143,8 @@ export function isFollowed({ account, to }: Part, { issued }: Calendar): boolean
 
 /** Returns what remains of a period without some others. */
 export function without(period: Period, others: readonly Period[]): readonly Period[] {
-  const pieces = others.reduce(
+  const overlapping = others.filter(({ from, to }) => from < period.to && period.from < to);
+  const pieces = overlapping.reduce(
     (left: readonly Period[], other) =>
       left.flatMap(({ from, to }) =>
         [

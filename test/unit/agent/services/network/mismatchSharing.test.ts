@@ -14,8 +14,10 @@ import { signMessage } from "../../../../../agent/core/signature.ts";
 import {
   encodeKeptReports,
   encodeMismatchReports,
+  type KeptReports,
   mismatchSignBytes,
   readKeptReports,
+  withReports,
 } from "../../../../../agent/core/wire/mismatchReports.ts";
 import type { RequestHandler } from "../../../../../agent/ports/transport.ts";
 import { mismatchSharing } from "../../../../../agent/services/network/mismatchSharing.ts";
@@ -208,6 +210,42 @@ test("a meter that fails again and again does not displace the period of another
   await street.clock.advance(MINUTE);
   const stored = street.storedAt("a");
   assert.equal([stored.length, stored[0], stored.at(-1)?.from, street.writes], [128, REPORTED, 418, 1]);
+});
+
+/** Returns a counter's jumps in every second interval from the 20th. */
+function jumps(count: number): readonly CounterMismatch[] {
+  return Array.from({ length: count }, (_, at) => {
+    return { ...OPEN, sinceMs: (20 + 2 * at) * QUARTER, untilMs: (21 + 2 * at) * QUARTER };
+  });
+}
+
+test("every gateway keeps the periods that a full report drops, and a lasting one stays open", async () => {
+  const street = new Street();
+  for (const name of ["a", "b", "c"] as const) street.start(name);
+  for (let count = 50; count <= 400; count += 50) {
+    street.own.a = [OPEN, ...jumps(count).slice(-100)];
+    await street.clock.advance(MINUTE);
+  }
+
+  const ended = Array.from({ length: 400 }, (_, at) => ({ ...REPORTED, from: 20 + 2 * at, to: 21 + 2 * at }));
+  for (const name of ["a", "b", "c"] as const) {
+    const stored = street.storedAt(name).toSorted((one, other) => one.from - other.from);
+    assert.equal(stored, [REPORTED, ...ended], name);
+  }
+});
+
+test("a home that reports without end loses its own oldest periods, and displaces no former member's", () => {
+  const former = { member: MEMBERS.b.id, periods: [{ ...REPORTED, to: 11 }] };
+  let kept: KeptReports = { reports: [], former: [former] };
+  for (let counter = 0; counter < 40; counter += 1) {
+    const periods = Array.from({ length: 128 }, (_, at) => ({ ...REPORTED, from: 128 * counter + at }));
+    const report = { member: MEMBERS.a.id, counter, periods, signature: new Uint8Array(64) };
+    kept = readKeptReports(encodeKeptReports(withReports(kept, [report], 0)))!;
+  }
+
+  const [first, ...own] = kept.former;
+  const starts = own.flatMap(({ periods }) => periods.map(({ from }) => from));
+  assert.equal([first, starts.length, starts.at(-1)], [former, 2_048, 39 * 128 - 1]);
 });
 
 test("a release without the protocol is asked three times, and again after six hours", async () => {

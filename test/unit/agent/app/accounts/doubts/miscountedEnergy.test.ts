@@ -4,8 +4,10 @@ import * as assert from "uvu/assert";
 import { planAdjustment } from "../../../../../../agent/app/accounts/books/planAdjustment.ts";
 import { planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
 import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
+import { mismatchReportsFile } from "../../../../../../agent/config/stored/mismatchReportsFile.ts";
 import { periodsToReport } from "../../../../../../agent/core/metering/mismatchPeriods.ts";
 import { DAY_MS } from "../../../../../../agent/core/units.ts";
+import { withReports } from "../../../../../../agent/core/wire/mismatchReports.ts";
 import { adjustmentOf } from "../../../../../support/accounts/inventedAccounting.ts";
 import {
   correction,
@@ -180,6 +182,32 @@ test("a second generator that is reported after the first one was billed gets it
     assert.is((await bill(days(1, 2), 0))[0], "scale 30000");
     assert.equal(await bill(days(2, 3), 0, 1), ["scale 30000", "neighbour-meter 30000"]);
     assert.equal(await bill(days(3, 4), 0, 1), []);
+  }));
+
+test("the proposal covers more jumps than one report holds", () =>
+  withTemporaryDirectory(async (directory) => {
+    // On each of 150 days, oak uses 10 kWh and its counter advances by 40.
+    const file = mismatchReportsFile(directory);
+    const blocks = [];
+    let periods = [];
+    for (let at = 1; at <= 150; at += 1) {
+      const [billedDay, { late }] = dayWith({ imported: 40 });
+      const reading = lateReading(days(at, at + 1), correction(OAK, 0n));
+      reading.signed.reading.content.meters = late[0].signed.reading.content.meters;
+      blocks.push({ ...billedDay, late: [reading] });
+
+      const jump = { ...reportOf("importWh", 4, at), untilMs: day(at + 1) * DAY_MS };
+      periods = periodsToReport([jump], periods, { nowMs: jump.untilMs, intervalMs: DAY_MS });
+      const report = { member: OAK, counter: at, periods, signature: new Uint8Array(64) };
+      if (at % 50 === 0) await file.keep(withReports(file.read(), [report], day(at + 1)));
+    }
+
+    const street = await inventedStreet(directory, { blocks, head: { policies: [{ policy }] } });
+    const { preview } = await streetAccounting(street).planBills({ period: days(1, 151), corrects: false });
+    assert.equal(
+      preview.doubts.map(({ wh, proposedCents }) => [wh, proposedCents]),
+      [[150 * 30_000, -150 * 30 * 32]],
+    );
   }));
 
 const BOTH = [reportOf("importWh", 4), reportOf("exportWh", 4, 0)];
