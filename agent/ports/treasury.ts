@@ -42,7 +42,7 @@ export type BillStores = {
   ): Promise<ReadonlyMap<MemberId, AccountBills>>;
   /** Returns the file of an issued bill, or null if it is missing or too large to send. */
   issued(hash: Hash): Promise<Uint8Array | null>;
-  /** Returns the digest that the accounts have now with the revision's number, or null unless they continue it. */
+  /** Returns the digest that the accounts have now with the revision's number, or null if they may be incomplete. */
   digestNow(revision: AccountsRevision): Promise<Hash | null>;
   /** Returns the unverified signature of the GridAdmin that is stored with the own accounts or the received bills. */
   confirmation(of: "own" | "received"): Promise<Uint8Array | null>;

@@ -21,12 +21,13 @@ const WRONG = {
   to: hourAt("2026-03-13"),
 } as const;
 
-test("the other bills are issued while two wait, and each doubt is decided on the screen", async () => {
+test("restored accounts issue the other bills while two wait, and each doubt is decided on the screen", async () => {
   await buildProgram();
   const browser = await Chromium.start();
   await withMonth(startStreet, async (street) => {
     const data = join(street.directory, "data");
     await writeFile(join(data, "bill.yaml"), "issuer: Elm Street\n");
+    await writeFile(join(data, "restored"), "0");
     await keepMismatches(data, [
       [memberIdOfKey("dep2"), { ...WRONG, factorPpm: 10_000_000 }],
       [memberIdOfKey("dep4"), { ...WRONG, factorPpm: 0 }],
@@ -39,6 +40,13 @@ test("the other bills are issued while two wait, and each doubt is decided on th
 
     await shows(tab, "counted about 10 times the true energy. Proposal: credit");
     await does(tab, "Issue 4 bills");
+    await tab.sees("may lack the newest bills");
+    await tab.does(["Number of the last bill", "nine"], "Save");
+    await tab.sees("Enter the number as it is printed on the bill");
+    assert.equal(await pageFlaws(tab), []);
+    await tab.does(["Number of the last bill", "9"], "Save");
+    await tab.sees("The number is saved.");
+    await tab.press("Issue 4 bills");
     await tab.sees("You have issued 4 bills.");
     await tab.press("Balances");
     await tab.sees("2 accounts have no bill for March 2026 yet.");

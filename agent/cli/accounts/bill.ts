@@ -37,7 +37,7 @@ export function billCommand(dependencies: CliDependencies): Command {
     .addOption(
       new Option(
         "--last-bill <number>",
-        "number of a site's last issued bill, if a recovery has lost it",
+        "number of the last issued bill, if the accounts may lack it",
       ).conflicts("draft"),
     )
     .action(async (named: readonly string[], flags: Flags) => {

@@ -1,7 +1,7 @@
-/** The option `--last-bill`, which keeps a site from using the numbers of lost bills again. */
+/** The option `--last-bill`, which keeps a site or a street from using the numbers of lost bills again. */
 
+import { noteLastIssuedBill } from "../../app/accounts/bills/noteLastIssuedBill.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
-import { noteLastIssuedBill } from "../../app/accounts/site/unusedNumbers.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withSession } from "./accountsSession.ts";

@@ -191,7 +191,7 @@ function planLines(street: StreetAccounts, plan: TakeOverPlan): readonly string[
     plan.mayLackChanges &&
       "The former treasurer's last changes may be missing: bills, SEPA files, bank details and adjustments.",
     plan.discards &&
-      `The former treasurer's ${plan.discards.lastBill} bills and ${plan.discards.lastSepaFile} SEPA files are disregarded, so their numbers and orders can be repeated.`,
+      `The former treasurer's ${plan.discards.lastBill} bills and ${plan.discards.lastSepaFile} SEPA files are disregarded, so their orders can be repeated.`,
     plan.isFromUnconfirmed &&
       `WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. It has also entered ${plan.destinations.adjustments ?? UNKNOWN_COUNT} adjustments and the IBANs of ${plan.destinations.accountIbans ?? UNKNOWN_COUNT} accounts, which decide the payouts. If it claimed the accounts by mistake, use --keep-own instead.`,
     plan.keepsSettings &&

@@ -5,7 +5,7 @@
  */
 
 import { existsSync } from "node:fs";
-import { readdir, stat } from "node:fs/promises";
+import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod";
 import { FileError } from "../../files/fileError.ts";
@@ -24,7 +24,7 @@ export const UNCHECKED_HANDOVER_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-handover
 export const UNCHECKED_IBANS_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-ibans`;
 /** The settings of an unconfirmed treasurer that a take-over has not adopted. */
 export const FORMER_SETTINGS_FILE = `${ACCOUNTS_DIRECTORY}/former-bill.yaml`;
-/** Holds the number of SEPA files that a restore brought. A street removes it once a current ledger confirms them. */
+/** Holds the number of SEPA files that a restore brought. A street removes it with its first write or take-over. */
 export const RESTORED_FILE = "restored";
 /** The encrypted copy of the street's accounts, on the treasurer's gateway and on its holders. */
 export const COPY_DIRECTORY = "accounts-copy";
@@ -71,6 +71,15 @@ export async function listAccountsFiles(dataDirectory: string): Promise<readonly
       for (const name of (await readdir(place).catch(unlessGone(place))) ?? []) paths.push(`${path}/${name}`);
   }
   return files.sort((one, other) => one.at - other.at);
+}
+
+/** Returns true if a street's accounts come from a backup, and were neither written nor taken over since. */
+export function isRestored(dataDirectory: string): boolean {
+  return existsSync(join(dataDirectory, RESTORED_FILE));
+}
+
+export function forgetRestore(dataDirectory: string): Promise<void> {
+  return rm(join(dataDirectory, RESTORED_FILE), { force: true });
 }
 
 export function issuedBillPath(dataDirectory: string, hash: string): string {

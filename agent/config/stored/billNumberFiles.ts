@@ -1,5 +1,5 @@
 /**
- * The files that keep a site from using a bill's number twice.
+ * The files that keep a site or a street from using a bill's number twice.
  *
  * @source docs/reference/bills.md, "Numbers"
  */
@@ -15,7 +15,7 @@ import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 const COPIED_FILE = "last-copied-bill";
 /** Holds the number of the last bill that was issued before a rewind or a restore removed it from the ledger. */
 const USED_FILE = `${ACCOUNTS_DIRECTORY}/last-used-number`;
-/** Exists while nobody has said which bills a restore has lost. */
+/** Exists while nobody has said which bills a restore or a take-over has lost. */
 const UNKNOWN_FILE = `${ACCOUNTS_DIRECTORY}/last-bill-unknown`;
 /** Holds the number of the newest epoch in which somebody has named the last bill. */
 const EPOCH_FILE = `${ACCOUNTS_DIRECTORY}/last-bill-epoch`;

@@ -6,6 +6,7 @@ import type { AccountsState } from "../../web/accounts/accountsViews.ts";
 import type { Children } from "../shared/form.tsx";
 import { language } from "../shared/locale.ts";
 import { Actions, lateRefusal } from "./actions.ts";
+import { LastBillForm } from "./lastBillForm.tsx";
 import { t } from "./messages.ts";
 import { RefusalNotice } from "./refusalNotice.tsx";
 import { gatewayStatus, latestAccounts, problem } from "./session.ts";
@@ -13,7 +14,10 @@ import { Notes } from "./warnings.tsx";
 
 export function Outcome(): VNode {
   return (
-    <ActionOutcome>{latestAccounts.value && <PendingChanges {...latestAccounts.value} />}</ActionOutcome>
+    <ActionOutcome>
+      <LastBillForm />
+      {latestAccounts.value && <PendingChanges {...latestAccounts.value} />}
+    </ActionOutcome>
   );
 }
 

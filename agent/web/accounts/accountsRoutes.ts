@@ -8,6 +8,7 @@ import { type Context, Hono } from "hono";
 import * as z from "zod";
 import type { NamedFile } from "../../app/accounts/accounting.ts";
 import { recentDifferences } from "../../app/accounts/bills/differenceTexts.ts";
+import { noteLastIssuedBill } from "../../app/accounts/bills/noteLastIssuedBill.ts";
 import { listBankRows } from "../../app/accounts/books/listBankRows.ts";
 import { accountItemsViews } from "../../app/accounts/books/readBooks.ts";
 import { reviewBooks } from "../../app/accounts/books/reviewBooks.ts";
@@ -26,7 +27,9 @@ import {
   commitRequest,
   downloadRequest,
   historyRequest,
+  lastBillRequest,
   mailServerRequest,
+  mailTestRequest,
   rowsRequest,
 } from "./accountsRequests.ts";
 import { accountsState, assertTreasurer, existingAccount } from "./accountsState.ts";
@@ -102,9 +105,10 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
   serve("/sepa-cancel", batchRequest, ({ id }, report) =>
     read(report, async (open) => void (await cancelSepaFile(open, id))),
   );
-  serve("/mail-test", z.object({ to: z.string().max(254).optional() }), ({ to }, report) =>
-    testMail(host, report, to),
+  serve("/last-bill", lastBillRequest, ({ lastBill }, report) =>
+    read(report, (open) => noteLastIssuedBill(open, lastBill)),
   );
+  serve("/mail-test", mailTestRequest, ({ to }, report) => testMail(host, report, to));
   serveCommit(app, jobs, changes);
 }
 

@@ -1,6 +1,6 @@
 /** Passes the number of a restored site's last bill to its accounts. */
 
-import { noteLastIssuedBill } from "../../app/accounts/site/unusedNumbers.ts";
+import { noteLastIssuedBill } from "../../app/accounts/bills/noteLastIssuedBill.ts";
 import { AccountingTurns } from "../accounts/accountingTurns.ts";
 import type { PageParts } from "../pageParts.ts";
 import { SiteQueries } from "../site/siteQueries.ts";

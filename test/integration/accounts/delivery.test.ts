@@ -288,7 +288,7 @@ test("a member's bills ask for no payment, and the GridAdmin's review shows the 
     );
     assert.is(await readFile(join(admin.data, "accounts/unchecked-handover"), "utf8"), "0");
     await deliver(street);
-    await admin.bill(30);
+    await admin.billAfter(0, 30);
     await deliver(street);
     assert.equal(
       [(await viewAt(buyer))?.transfer?.iban, await falseTerms()],

@@ -144,7 +144,7 @@ test("a deputy is refused, takes over from the neighbours' copy, and repeats no 
     assert.is(await second.debits(), null);
     const paid = [balanceOf(street, "dep2"), balanceOf(street, "dep4")];
     await second.ok(`pay ${statement} as grid-admin`);
-    assert.equal(await second.bill(31), SECOND_BILLS);
+    assert.equal(await second.billAfter(6, 31), SECOND_BILLS);
     await street.nextBlock();
     assert.equal([balanceOf(street, "dep2"), balanceOf(street, "dep4")], paid);
     assert.is(balanceOf(street, "dep4") - before, 80_000_000n);
@@ -169,7 +169,8 @@ test("a small backup restores the bills and SEPA files, so that neither is repea
     const run = await street.serve(restored);
     const json = async (line: string) => (await run(line.split(" "))).json();
     assert.is((await json(desk.debitsLine())).batch, null);
-    assert.is(((await json(desk.billLine(31))) as BillsView).bills[0]?.bill.number, 7);
+    assert.match((await run(desk.billLine(31).split(" "))).error, "BILL_LAST_UNKNOWN");
+    assert.is(((await json(`${desk.billLine(31)} --last-bill 6`)) as BillsView).bills[0]?.bill.number, 7);
   }));
 
 test("a backup and a handover keep a decision about a doubt and the day of a move", () =>
@@ -251,7 +252,7 @@ test("an old backup is refused, and a write whose revision was never signed reac
     assert.is((await shownAt(desk))["this gateway"], "does not have the current accounts");
     await desk.ok(`${TAKE_OVER} as grid-admin`);
     await street.nextBlock();
-    assert.equal([await desk.debits(), await desk.bill(31)], [null, SECOND_BILLS]);
+    assert.equal([await desk.debits(), await desk.billAfter(6, 31)], [null, SECOND_BILLS]);
     assert.is((await readdir(desk.data)).filter((name) => name.startsWith("accounts-replaced-")).length, 1);
   }));
 
@@ -276,13 +277,46 @@ test("without a current copy, the lost numbers are skipped and no debit is creat
     const { out } = await second.ok(`${TAKE_OVER} --accept-loss as grid-admin`);
     assert.match(out, /copy of revision 1[\s\S]*Bills 1 to 6 are lost[\s\S]*SEPA files 1 to 1 are lost/);
     await street.nextBlock();
-    assert.equal(await second.bill(30), SECOND_BILLS);
+    assert.equal(await second.billAfter(0, 30), SECOND_BILLS);
     assert.is((await second.run(second.debitsLine())).code, "TREASURER_UNRECONCILED");
     await second.ok("sepa files");
     await second.ok("street treasurer reconciled --yes");
     assert.is(await second.debits(), 2);
     // The lost file may have had the first order of a bill that has survived.
     assert.match(await readFile(join(second.data, "accounts/sepa/2.json"), "utf8"), /-D\d+-2"/);
+  }));
+
+for (const event of ["is lost", "is restored and hands over"])
+  test(`no number is used twice if a treasurer bills while it is cut off, and then ${event}`, () =>
+    withTreasurers({}, async (deskOf, street) => {
+      street.treasuries.deliversBills = true;
+      const first = await deskOf("dep2");
+      const second = await deskOf("dep3");
+      await first.ok(`${TAKE_OVER} as grid-admin`);
+      for (const _ of [1, 2]) await street.nextBlock();
+      const restore = await first.saveAccounts();
+      assert.equal(await first.bill(30, whileStopped(street, "dep2")), FIRST_BILLS);
+
+      await restore();
+      if (event === "is lost") await street.street.gateway("dep2").stop();
+      else await writeFile(join(first.data, "restored"), "0");
+      await second.ok(`${TAKE_OVER} as grid-admin`);
+      await street.nextBlock();
+      assert.equal(await second.billAfter(6, 30), SECOND_BILLS);
+      assert.is((await second.bill(31))[0], 13);
+    }));
+
+test("a handover between two running gateways asks for no number, even if the new one was once restored", () =>
+  withTreasurers({}, async (deskOf, street) => {
+    street.treasuries.deliversBills = true;
+    const first = await deskOf("dep2");
+    const second = await deskOf("dep3");
+    await first.bill(30);
+    await street.nextBlock();
+    await writeFile(join(second.data, "restored"), "0");
+    await second.ok(`${TAKE_OVER} as grid-admin`);
+    await street.nextBlock();
+    assert.equal(await second.bill(31), SECOND_BILLS);
   }));
 
 test("the real treasurer keeps its accounts when a neighbour has claimed first, and only new blocks travel", () =>
@@ -302,7 +336,7 @@ test("the real treasurer keeps its accounts when a neighbour has claimed first, 
     for (const _ of [1, 2]) await street.nextBlock();
     assert.is((await member.run("street recipient 0002 --name Again")).code, "TREASURER_OTHER");
     street.treasuries.received.length = 0;
-    assert.equal(await real.bill(31), SECOND_BILLS);
+    assert.equal(await real.billAfter(6, 31), SECOND_BILLS);
     await street.nextBlock();
     const [holder] = (await shownAt(real))["copy held by"]?.split(", ") ?? [];
     const fetched = street.treasuries.received.filter(([name]) => name === holder);

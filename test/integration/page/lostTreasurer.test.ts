@@ -149,6 +149,11 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
     assert.is(await takeOver({ digest }), null);
     assert.is((await listAudit(empty)).filter(({ action }) => action === "accounts-taken-over").length, 1);
     await blocks(2);
+    const unnumbered = await manager.job("review", bills(MARCH, APRIL));
+    const early = await manager.job("commit", manager.signed(bills(MARCH, APRIL), unnumbered.digest));
+    assert.is(early.code, "BILL_LAST_UNKNOWN");
+    assert.is((await manager.job("last-bill", { lastBill: "six" })).code, "ENTRY_INVALID");
+    assert.is((await manager.job("last-bill", { lastBill: "6" })).code, undefined);
     const march: Bills = (await manager.make(bills(MARCH, APRIL))).bills;
     assert.equal(
       [...february, ...march].map(({ number }) => number),

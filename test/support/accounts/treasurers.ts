@@ -62,6 +62,12 @@ async function deskAt(street: BilledStreet, root: string, name: string) {
     /** Bills a day of March, and returns the numbers of its bills. */
     bill: async (day: 30 | 31, overrides?: CliOverrides) =>
       ((await ok(billLine(day), overrides)).json() as BillsView).bills.map(({ bill }) => bill.number),
+    /** Does the same for accounts that may lack bills, which issue none until the last one is named. */
+    billAfter: async (lastBill: number, day: 30 | 31) => {
+      assert.is((await run(billLine(day))).code, "BILL_LAST_UNKNOWN");
+      const { bills } = (await ok(`${billLine(day)} --last-bill ${lastBill}`)).json() as BillsView;
+      return bills.map(({ bill }) => bill.number);
+    },
     /** Creates the direct debits, and returns the file's number, or null if nothing is due. */
     debits: async () => ((await ok(debitsLine())).json().batch as { number: number } | null)?.number ?? null,
     /** Copies the accounts, and returns a function that puts this copy back. */

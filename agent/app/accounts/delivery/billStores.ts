@@ -4,6 +4,7 @@ import { join } from "node:path";
 import {
   BILL_LISTS_DIRECTORY,
   CONFIRMATION_FILE,
+  isRestored,
   issuedBillPath,
   OWN_BILLS_DIRECTORY,
 } from "../../../config/stored/accountsFiles.ts";
@@ -30,7 +31,8 @@ export function billStoresOf(
     lists: filesIn(join(accounts.directory, BILL_LISTS_DIRECTORY)),
     listsOf: async (...asked) => (await import("./billLists.ts")).billListsOf(accounts, nowMs, ...asked),
     issued: async (hash) => readSmallFile(issuedBillPath(accounts.directory, hash), MAX_DELIVERED_BILL_BYTES),
-    digestNow: (revision) => accounts.digestNow(revision),
+    // A restored gateway cannot confirm that its accounts are complete, because its former card may have had more.
+    digestNow: async (revision) => (isRestored(accounts.directory) ? null : accounts.digestNow(revision)),
     confirmation: async (of) => readSmallFile(join(accounts.directory, CONFIRMATIONS[of]), SIGNATURE_BYTES),
   };
 }

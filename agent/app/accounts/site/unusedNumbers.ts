@@ -5,29 +5,14 @@
  * @source docs/reference/bills.md, "Numbers"
  */
 
-import {
-  isLastBillUnknown,
-  lastBillEpoch,
-  noteLastBillEpoch,
-  noteLastBillKnown,
-  noteUsedNumber,
-} from "../../../config/stored/billNumberFiles.ts";
+import { isLastBillUnknown, lastBillEpoch } from "../../../config/stored/billNumberFiles.ts";
 import { ZERO_HASH } from "../../../core/hash.ts";
-import { newestEpoch } from "../../../core/ledger/state/context.ts";
 import { HOUSE } from "../../../core/market/siteAccount.ts";
 import { baseHeight } from "../../../core/membership/epoch.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../../core/units.ts";
-import { storedNumber } from "../../../input/billNumbers.ts";
-import { msg } from "../../../input/message.ts";
-import type { Accounting } from "../accounting.ts";
-import { issuedNumbering, nextNumbering } from "../bills/numbering.ts";
-import { EntryError } from "../entryError.ts";
 import type { OpenAccounts } from "./openAccounts.ts";
 import type { SiteAccounts } from "./siteAccounts.ts";
-
-/** More than two years of monthly bills for 60 flats. A larger step is a typing error. */
-const MAX_LOST_BILLS = 2_000;
 
 /** Returns the last number that the ledger or a waiting transaction has, with or without a bill. */
 export function lastSignedNumber({ state, events }: SiteAccounts): number {
@@ -57,30 +42,4 @@ export function unusedNumberSteps(lastSigned: number, lastUsed: number): readonl
     hash: ZERO_HASH,
     corrects: null,
   }));
-}
-
-/**
- * Records the last bill that was issued before a restore or a recovery, so that the next run continues after it.
- *
- * @param typed its printed or stored number
- * @throws EntryError `ENTRY_INVALID`
- */
-export async function noteLastIssuedBill(accounting: Accounting, typed: string): Promise<void> {
-  const refusal = (why: string) => new EntryError("ENTRY_INVALID", { field: "lastBill", why });
-  if (accounting.kind !== "site") throw refusal(msg`only a site needs the number of its last bill`);
-
-  const { siteAccounts, keeper } = accounting.site;
-  const lastSigned = lastSignedNumber(siteAccounts);
-  const calendar = { ...accounting, time: siteAccounts.time, lastNumber: lastSigned };
-
-  // The lost bills may have begun this year's series, or may all belong to the series of the last known bill.
-  const number =
-    storedNumber(await nextNumbering(calendar, accounting.nowMs()), typed) ??
-    storedNumber(await issuedNumbering(accounting.issued), typed);
-  if (number === null || number > lastSigned + MAX_LOST_BILLS)
-    throw refusal(msg`${typed} is not the number of one of the next ${MAX_LOST_BILLS} bills`);
-
-  if (number > lastSigned) await noteUsedNumber(accounting.dataDirectory, number);
-  await noteLastBillEpoch(accounting.dataDirectory, newestEpoch(keeper.place.context).number);
-  await noteLastBillKnown(accounting.dataDirectory);
 }

@@ -9,17 +9,18 @@
  */
 
 import { existsSync } from "node:fs";
-import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { TreasurerView } from "../../../api/treasurer.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import {
+  forgetRestore,
   hasKnownRevisions,
-  RESTORED_FILE,
+  isRestored,
   REVISIONS_FILE,
   UNRECONCILED_FILE,
 } from "../../../config/stored/accountsFiles.ts";
 import { isAdministratorsGateway } from "../../../config/stored/administratorsGateway.ts";
+import { isLastBillUnknown, noteLastBillUnknown } from "../../../config/stored/billNumberFiles.ts";
 import { hasOwnRecords } from "../../../config/stored/formerAccountsFiles.ts";
 import { waitingHandoverFile } from "../../../config/stored/waitingHandoverFile.ts";
 import { isAgentError } from "../../../core/errors.ts";
@@ -29,6 +30,7 @@ import { chainIdOf } from "../../../core/membership/genesis.ts";
 import { removeDurably } from "../../../files/durableFile.ts";
 import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
+import { BillingError } from "../billingError.ts";
 import { busyError, type Commit, commitTo } from "../commitChange.ts";
 import { keepingProof } from "../treasury/provenHandover.ts";
 import { StoredAccounts } from "../treasury/storedAccounts.ts";
@@ -71,6 +73,14 @@ export async function asTreasurer<Result>(
     if (isFirst) await removeDurably(join(dataDirectory, REVISIONS_FILE));
     throw error;
   });
+
+  // Not even a current ledger knows the bills that the former SD card issued while it was cut off. The note changes
+  // the accounts, so it would have made the write outdated if it had come first.
+  if (isRestored(dataDirectory)) {
+    await noteLastBillUnknown(dataDirectory);
+    await forgetRestore(dataDirectory);
+  }
+
   if (standing.ledger !== "current")
     warn?.(
       msg`this gateway is stopped or receives no blocks, so it cannot see a recent handover, and the neighbours' copy lacks this change until it is back`,
@@ -116,7 +126,7 @@ export async function whyNotTreasurer(accounting: AnyAccounts): Promise<Treasury
   return refusalOf(street, { ...standing, isHandoverWaiting: false });
 }
 
-/** Returns the commit for use within {@link asTreasurer}. It refuses a SEPA file while lost ones may have its orders. */
+/** Returns the commit for use within {@link asTreasurer}. It refuses bills and SEPA files that may repeat lost ones. */
 export function commitInStreet({ store }: StreetAccounts): Commit {
   const commit = commitTo(store, (action) =>
     action.kind === "bills"
@@ -126,6 +136,11 @@ export function commitInStreet({ store }: StreetAccounts): Commit {
   return async (action, stage) => {
     if (action.kind === "sepa" && existsSync(join(store.dataDirectory, UNRECONCILED_FILE)))
       throw new TreasuryError("TREASURER_UNRECONCILED");
+    if (
+      action.kind === "bills" &&
+      (isRestored(store.dataDirectory) || isLastBillUnknown(store.dataDirectory))
+    )
+      throw new BillingError("BILL_LAST_UNKNOWN");
     await commit(action, stage);
   };
 }
@@ -194,16 +209,14 @@ async function recordWrite(street: StreetAccounts): Promise<void> {
 
 async function assertMayWrite(street: StreetAccounts, standing: Standing): Promise<void> {
   const { ledger } = standing;
-  const restored = join(street.modules.dataDirectory, RESTORED_FILE);
   if (ledger === "behind")
     throw new TreasuryError("BOOKS_BEHIND", { why: msg`this gateway is still fetching blocks` });
-  if (ledger === "old" && existsSync(restored))
+  if (ledger === "old" && isRestored(street.modules.dataDirectory))
     throw new TreasuryError("BOOKS_BEHIND", {
       why: msg`these accounts come from a backup, and only a current ledger shows whether they are out of date`,
     });
   const refusal = await refusalOf(street, standing);
   if (refusal !== null) throw refusal;
-  await rm(restored, { force: true });
 }
 
 async function refusalOf(

@@ -12,11 +12,13 @@ import type { TransactionView } from "../../../api/governance.ts";
 import type { TreasurerView } from "../../../api/treasurer.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import {
+  forgetRestore,
   UNCHECKED_HANDOVER_FILE,
   UNCHECKED_IBANS_FILE,
   UNRECONCILED_FILE,
 } from "../../../config/stored/accountsFiles.ts";
 import { changeAccounts } from "../../../config/stored/accountsStore.ts";
+import { noteLastBillUnknown } from "../../../config/stored/billNumberFiles.ts";
 import { INCOMING } from "../../../config/stored/formerAccountsFiles.ts";
 import { skipBillNumbers } from "../../../config/stored/issuedBillsFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
@@ -193,7 +195,14 @@ async function handOver(
   const isComplete = plan.discards === null && (await askFormer(order, newest)).isComplete;
   if (installs !== null) await install(own.directory, movesTo);
   await skipLostNumbers(street, has, last);
-  if (!isComplete) await replaceDurably(join(own.directory, UNCHECKED_HANDOVER_FILE), `${last.lastSepaFile}`);
+
+  if (!isComplete) {
+    await replaceDurably(join(own.directory, UNCHECKED_HANDOVER_FILE), `${last.lastSepaFile}`);
+    await noteLastBillUnknown(own.directory);
+  }
+  // The former treasurer's answer decides whether bills may be missing, even if this gateway was once restored.
+  if (newest !== undefined) await forgetRestore(own.directory);
+
   if (plan.isFromUnconfirmed)
     await replaceDurably(join(own.directory, UNCHECKED_IBANS_FILE), `${last.lastSepaFile}`);
   await confirmTreasurer(own, gateway, order.admin);

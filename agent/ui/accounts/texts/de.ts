@@ -214,6 +214,8 @@ export const de: Texts = {
   bills: {
     period: "Zeitraum",
     otherPeriod: "Anderer Zeitraum",
+    lastBill: "Nummer der letzten Rechnung",
+    lastBillSaved: "Die Nummer ist gespeichert. Sie können die Rechnungen jetzt ausstellen.",
     firstDay: "Erster Tag",
     lastDay: "Letzter Tag",
     preview: "Vorschau der Rechnungen",

@@ -20,6 +20,7 @@ export const deRefusals: typeof enRefusals = {
       "Dieses Postfach nimmt kein Passwort an und verlangt OAuth, das edso nicht unterstützt. Tragen Sie ein Postfach eines anderen Anbieters ein.",
   },
   faults: {
+    lastBill: "Geben Sie die Nummer so ein, wie sie auf der Rechnung steht, oder 0.",
     name: "Der Name muss eine Zeile mit höchstens 160 Zeichen sein.",
     address: "Die Anschrift muss eine Zeile mit höchstens 160 Zeichen sein.",
     email: "Diese E-Mail-Adresse ist ungültig.",
@@ -86,7 +87,7 @@ export const deRefusals: typeof enRefusals = {
     BILL_FILE_LOST:
       "Die Datei einer ausgestellten Rechnung fehlt. Stellen Sie sie aus einer Sicherung wieder her, oder stellen Sie eine Korrektur aus.",
     BILL_LAST_UNKNOWN:
-      "Dieses Gateway kennt nach der Wiederherstellung die Nummer Ihrer letzten Rechnung nicht. Stellen Sie diese Rechnungen mit dem Befehl „edso bill --last-bill NUMMER“ aus.",
+      "Nach der Wiederherstellung oder Übernahme können die neuesten Rechnungen fehlen. Geben Sie die Nummer der zuletzt ausgestellten Rechnung ein, damit keine Nummer doppelt vergeben wird. Gibt es noch keine, geben Sie 0 ein.",
     SEPA_NOT_SET_UP: "Die Rechnungsangaben reichen für eine SEPA-Datei nicht aus.",
     PAGE_CHANGE_UNDER_WAY: "Eine frühere Änderung wird noch übermittelt. Versuchen Sie es danach erneut.",
     PAGE_DOOR_CLOSED: "Es gab zu viele Fehlversuche. Versuchen Sie es in 15 Minuten erneut.",

@@ -185,6 +185,8 @@ export const en = {
   bills: {
     period: "Period",
     otherPeriod: "Another period",
+    lastBill: "Number of the last bill",
+    lastBillSaved: "The number is saved. You can now issue the bills.",
     firstDay: "First day",
     lastDay: "Last day",
     preview: "Preview the bills",

@@ -23,6 +23,7 @@ export const enRefusals = {
       "This mailbox accepts no password and needs OAuth, which edso does not support. Enter a mailbox of another provider.",
   } satisfies Record<MailObstacle, string> as ByKey,
   faults: {
+    lastBill: "Enter the number as it is printed on the bill, or 0.",
     name: "The name must be one line of at most 160 characters.",
     address: "The address must be one line of at most 160 characters.",
     email: "This e-mail address is not valid.",
@@ -86,7 +87,7 @@ export const enRefusals = {
     PAGE_NO_BILLS: "These bills are not issued yet, or are not final yet.",
     BILL_FILE_LOST: "The file of an issued bill is missing. Restore it from a backup, or issue a correction.",
     BILL_LAST_UNKNOWN:
-      "This site was restored or recovered, and does not know the number of your last bill. Issue these bills with the command “edso bill --last-bill NUMBER”.",
+      "These accounts were restored or taken over, and may lack the newest bills. Enter the number of the last bill that was issued, or 0 if there is none, so that no number is used twice.",
     SEPA_NOT_SET_UP: "The billing details are not sufficient for a SEPA file.",
     PAGE_CHANGE_UNDER_WAY: "An earlier change is still being submitted. Try again when it has ended.",
     PAGE_DOOR_CLOSED: "There were too many failed attempts. Try again in 15 minutes.",

@@ -192,7 +192,7 @@ export const de: typeof en = {
     notSet: "Noch nicht eingetragen",
     changed: (former) => `Das weicht von den bisherigen Angaben dieses Gateways ab (${former}).`,
     discards: (bills, files) =>
-      `Die Rechnungen (${bills}) und SEPA-Dateien (${files}) der bisherigen Kasse werden verworfen. Ihre Nummern und Aufträge können sich deshalb wiederholen.`,
+      `Die Rechnungen (${bills}) und SEPA-Dateien (${files}) der bisherigen Kasse werden verworfen. Ihre Aufträge können sich deshalb wiederholen.`,
     fromUnconfirmed: (adjustments, ibans) =>
       `Die bisherige Kasse war nicht bestätigt. Die Haushalte sollen an ihre IBAN zahlen, und ihre Korrekturen (${adjustments ?? "nicht lesbar"}) und die IBANs der Mitglieder (${ibans ?? "nicht lesbar"}) bestimmen die Auszahlungen. Wenn sie die Konten nicht führen sollte, wählen Sie „Die Konten dieses Gateways behalten“ unter „Falls das nicht gelingt“.`,
     isTrusted: "Die bisherige Kasse hat diese Konten im Auftrag der Gemeinschaft geführt",

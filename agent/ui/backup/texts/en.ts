@@ -179,7 +179,7 @@ export const en = {
     notSet: "Not set yet",
     changed: (former: string) => `This differs from the present settings of this gateway (${former}).`,
     discards: (bills: number, files: number) =>
-      `The former treasurer’s bills (${bills}) and SEPA files (${files}) are disregarded, so their numbers and orders can be repeated.`,
+      `The former treasurer’s bills (${bills}) and SEPA files (${files}) are disregarded, so their orders can be repeated.`,
     fromUnconfirmed: (adjustments: number | null, ibans: number | null) =>
       `The former treasurer was not confirmed. Households will be asked to pay to its IBAN, and its adjustments (${adjustments ?? "unreadable"}) and the members’ IBANs (${ibans ?? "unreadable"}) decide the payouts. If it should not have kept the accounts, choose “Keep this gateway’s accounts” under “If that does not work”.`,
     isTrusted: "The former treasurer kept these accounts on the street’s behalf",

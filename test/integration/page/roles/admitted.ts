@@ -72,6 +72,7 @@ const ADMITTED: Readonly<Record<string, string>> = {
     GET /page/v1/site/accounts, POST /page/v1/accounts/commit, POST /page/v1/accounts/download
     POST /page/v1/accounts/findings, POST /page/v1/accounts/items, POST /page/v1/accounts/review
     POST /page/v1/accounts/history, POST /page/v1/accounts/bank-rows, POST /page/v1/accounts/differences
+    POST /page/v1/accounts/last-bill
     POST /page/v1/accounts/sepa-cancel, POST /page/v1/accounts/state, POST /page/v1/accounts/tenant-code
     POST /page/v1/accounts/upload, POST /page/v1/owner/choices, POST /page/v1/owner/keys
     POST /page/v1/owner/keys/remove, POST /page/v1/owner/password, POST /page/v1/owner/recovery-code

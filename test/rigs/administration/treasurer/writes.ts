@@ -65,10 +65,10 @@ export async function adjust(user: AccountsUser, account = anyAccount(user)): Pr
 }
 
 /** Bills yesterday, with all adjustments that wait. */
-export function issueBills(user: AccountsUser): Promise<Told> {
+export async function issueBills(user: AccountsUser, option = ""): Promise<Told> {
   const nowMs = user.street.memory.clock.nowMs();
   const days = `--from ${dayAt(nowMs - DAY_MS)} --to ${dayAt(nowMs)}`;
-  return write(user, `bill --all ${days} --yes --out ${user.street.newPath()}`, (run) =>
+  const told = await write(user, `bill --all ${days} --yes --out ${user.street.newPath()}${option}`, (run) =>
     (run.json() as BillsView).bills
       .filter(({ standing }) => standing === "new")
       .map(({ bill }) => [
@@ -76,6 +76,10 @@ export function issueBills(user: AccountsUser): Promise<Told> {
         { read: `books items ${bill.account}`, text: `"bill":${bill.number},` },
       ]),
   );
+
+  // The model has given up the bills that a take-over may have lost.
+  const isAsked = option === "" && told.error === "BILL_LAST_UNKNOWN";
+  return isAsked ? issueBills(user, " --last-bill 0") : told;
 }
 
 export function createSepaFile(user: AccountsUser, kind: SepaBatch["kind"]): Promise<Told> {

@@ -147,9 +147,14 @@ async function issue(
     "--yes",
     ...corrects,
   ]);
-  const isRecorded = (await isWithinPeriod(world, args, from)) && (await maybeKilled(world, args)) !== null;
-  const run = await command(world, args);
+  // No restore of this rig loses a bill, so the treasurer has no number to skip.
+  const issuing = world.isLastBillAsked ? [...args, "--last-bill", "0"] : args;
+  const isRecorded =
+    (await isWithinPeriod(world, args, from)) && (await maybeKilled(world, issuing)) !== null;
+  const run = await command(world, issuing);
   if (run === null) return null;
+  world.isLastBillAsked = false;
+
   const bills = (run.json() as BillsView).bills
     .map((one) => (isRecorded && !world.audit.has(one.bill) ? { ...one, standing: "new" } : one))
     .sort((one, other) => (one.bill.number ?? 0) - (other.bill.number ?? 0));

@@ -17,6 +17,7 @@ export async function replaceCard(world: World): Promise<void> {
   if (!hasCopies(world)) await backUp(world);
   await rm(treasurerOf(world).directory, { recursive: true });
   await command(world, ["restore", join(world.directory, "backup"), ...passphrase(world)]);
+  world.isLastBillAsked = world.kind === "street";
   if (hasCopies(world)) await takeOver(world);
 }
 

@@ -50,6 +50,8 @@ export type World = Options & {
   readonly report: Report;
   /** The first gateway is the one on which the accounts are kept. */
   gateways: readonly Gateway[];
+  /** True from the restore of a street's accounts until their next bills. */
+  isLastBillAsked?: boolean;
   today: string;
   /** The treasurer has imported the bank's entries before this day. */
   importedTo: string;
