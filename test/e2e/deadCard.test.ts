@@ -82,7 +82,7 @@ else if (hasPrograms(WHAT, "chromium"))
       await changePrice(restored, street, words);
       await restored.go("about:blank");
       while (street.clock.nowMs() < MAY_MS) await settle(street);
-      await issueBills(restored, treasurer, "April 2026");
+      await issueBills(restored, treasurer, "April 2026", "2");
 
       // At €0.32 a kWh, January's open bills and April's energy come to 1.75 kWh and 3.5 kWh.
       for (const text of ["No. 3", "€0.56", "No. 4", "€1.12"]) await restored.sees(text);
@@ -148,11 +148,16 @@ async function enterIssuer(tab: Tab, { url }: WizardHome): Promise<void> {
   await tab.sees("The details are saved.");
 }
 
-async function issueBills(tab: Tab, { url }: WizardHome, month: string): Promise<void> {
+async function issueBills(tab: Tab, { url }: WizardHome, month: string, lastBill?: string): Promise<void> {
   await tab.go(`${url}/#/accounts`);
   await tab.does("Bills", ["Period", { option: month }], "Issue ");
   // The runner ends a file that stays silent, and each reading of the 90 days takes long on a busy machine.
   console.log(`the bills of ${month} are reviewed`);
+  if (lastBill !== undefined) {
+    await tab.does(["Number of the last bill", lastBill], "Save");
+    await tab.sees("The number is saved.");
+    await tab.press("Issue ");
+  }
   await tab.sees("You have issued");
 }
 
