@@ -11,6 +11,7 @@ import { laterInterval } from "../../../core/metering/interval.ts";
 import type { LedgerStates } from "../../ledger/reader/states.ts";
 import { type LateEntry, type LimitedEnergy, lateEntriesIn, limitedEnergyIn } from "../lateEntries.ts";
 import { addRun, type Run } from "../site/tally.ts";
+import { billedBlocks } from "../street/billedBlocks.ts";
 import type { Household } from "../street/households.ts";
 import { openingState, type StreetAccounts } from "../street/streetAccounts.ts";
 import { overlapsOf, type Span } from "./findings.ts";
@@ -62,6 +63,20 @@ export function addToScan(scan: BlockScan, block: FinalBlock, intervalMs: number
     if (outage.from < oldestOpen(outage.to, intervalMs)) scan.longGaps.push(entry);
   }
   scan.unchecked.push(...(block.final?.unchecked ?? []).map((span) => ({ ...span, booked })));
+}
+
+/** Returns the unread generation of the blocks before a scan, as far back as its catch-up readings have purchases. */
+export async function unreadBefore(
+  street: StreetAccounts,
+  { from, catchUps }: Pick<BlockScan, "from" | "catchUps">,
+): Promise<BlockScan["unread"]> {
+  const earliest = catchUps.reduce((first, one) => Math.min(first, one.from), from);
+  if (Math.max(earliest, street.ledger.base.nextInterval) >= from) return [];
+
+  const earlier = await openScan(street, earliest);
+  for await (const block of (await billedBlocks(street)).after(earlier.last, from))
+    addToScan(earlier, block, street.genesis.intervalMs);
+  return earlier.unread;
 }
 
 /** Returns the roles of a household's meters in the last of some states that lists it. */

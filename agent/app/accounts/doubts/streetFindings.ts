@@ -11,7 +11,7 @@ import { billedBlocks } from "../street/billedBlocks.ts";
 import { openingState, type StreetAccounts } from "../street/streetAccounts.ts";
 import { findBeforeCommunity } from "./beforeCommunity.ts";
 import { findEnergyBetweenHouseholds } from "./betweenHouseholds.ts";
-import { addToScan, type BlockScan, openScan, ownersOf, rolesIn } from "./blockScan.ts";
+import { addToScan, type BlockScan, openScan, ownersOf, rolesIn, unreadBefore } from "./blockScan.ts";
 import { findMissingAnswers, findMissingMarketPrices, findMissingPrices } from "./doubtfulPrices.ts";
 import { addFinding, type Finding, type Findings, isWithin, overlapsOf, UNKNOWN_SIZE } from "./findings.ts";
 import {
@@ -73,6 +73,7 @@ async function findInBlocks(
 
   for (const limited of scan.limited) findLimitedEnergy(search, limited);
   await findLateEnergy(search, scan, blocks.since);
+  const allUnread = [...(await unreadBefore(street, scan)), ...scan.unread];
   for (const one of settled) {
     await findUnsettledGaps(search, one, 0);
 
@@ -80,7 +81,7 @@ async function findInBlocks(
     const rolesBefore = async (at: number) => rolesIn(ledger, one.owner, [await openingState(ledger, at)]);
     const lost = await findMissingCounters(search, one, lates, rolesBefore);
 
-    const unread = scan.unread.filter(({ member }) => one.owner.keys.has(member));
+    const unread = allUnread.filter(({ member }) => one.owner.keys.has(member));
     await findOwnUse(search, one.owner, [...unread, ...lost], lates);
   }
   await findEnergyBetweenHouseholds(street, search, scan);

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { documentOf } from "../../../../../../agent/app/accounts/bills/documentOf.ts";
+import { unreadBefore } from "../../../../../../agent/app/accounts/doubts/blockScan.ts";
 import { planDecision } from "../../../../../../agent/app/accounts/doubts/planDecision.ts";
 import { planUndo } from "../../../../../../agent/app/accounts/history/planUndo.ts";
 import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
@@ -476,6 +477,16 @@ for (const [when, later] of [
       assert.equal(doubts, ["0001 own-use 40000 -1200", "0001 own-use 40000 400"]);
     },
   );
+
+test("a search that begins between the generation and the late purchases still finds that generation", () =>
+  withTemporaryDirectory(async (directory) => {
+    const blocks = [{}, {}, { late: [SUNNY_DAY] }, ...Array(4).fill({}), ARREARS, {}, {}, LATE_PURCHASES];
+    const street = await inventedStreet(directory, { blocks });
+    const found = async (firstDay, catchUps) =>
+      (await unreadBefore(street, { from: day(firstDay), catchUps })).map(({ wh }) => wh);
+    assert.equal(await found(10, [days(4, 8)]), [125_000n]);
+    assert.equal([await found(8, [days(4, 8)]), await found(10, [days(10, 11)])], [[], []]);
+  }));
 
 const FORGOTTEN = [NEVER_READ_KWH, NEVER_READ_KWH];
 const LOST_GENERATION = withMeters(
