@@ -84,7 +84,8 @@ function isDoubt({ settings }: Part, { cause, stake }: Finding): boolean {
   return isEstimate && stake !== null ? !isSmall(settings, stake) : stake !== 0n;
 }
 
-function isSmall({ currency }: Part["settings"], amount: bigint): boolean {
+/** Returns true for an amount that needs no decision. */
+export function isSmall({ currency }: Part["settings"], amount: bigint): boolean {
   const threshold = microCoinsOf(THRESHOLDS[currency ?? ""] ?? "1");
   return -threshold < amount && amount < threshold;
 }

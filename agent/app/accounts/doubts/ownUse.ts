@@ -15,6 +15,7 @@ import type { Part } from "../bills/runParts.ts";
 import type { LateEntry } from "../lateEntries.ts";
 import { chargedFor } from "./doubtfulPrices.ts";
 import { addFinding, isWithin, merged, type Span, UNKNOWN_SIZE } from "./findings.ts";
+import { isSmall } from "./judgeDoubts.ts";
 import {
   blocksIn,
   chargeFor,
@@ -105,8 +106,13 @@ export async function findOwnUse(
           addFinding(search.findings, part, { ...time, ...one, cause: CAUSE, times: [{ ...time, meter }] });
       }
 
-    // The neighbours have sold a part of what the home takes back.
-    if (generated === null) continue;
+    // The neighbours have sold a part of what the home takes back, which is nothing if the amount is small. The home's
+    // bill may be issued already, so any bill of the run gives the currency.
+    const [{ part } = {}] = search.scopes;
+    if (generated === null || part === undefined) continue;
+    const [{ stake = 0n } = {}] = reversals(search, part, [...purchases], generated);
+    if (isSmall(part.settings, stake)) continue;
+
     const wrong = { countersAt: (at: number) => [realPurchase(purchases.get(at), generated.get(at))], until };
     const reported = { names, isCertain: true, isExport: false };
     await findNeighbourTrades(search, owner, [whole], async () => wrong, reported);
@@ -189,7 +195,7 @@ function reversals(
 ) {
   const used = purchases.flatMap(([at, bought]) => {
     const sold = generated.get(at);
-    return sold?.wh ? { at, bought, sold, wh: least(bought.wh, sold.wh) } : [];
+    return sold?.wh && bought.wh > 0n ? { at, bought, sold, wh: least(bought.wh, sold.wh) } : [];
   });
 
   const sides = (["bought", "sold"] as const).map((side) => ({

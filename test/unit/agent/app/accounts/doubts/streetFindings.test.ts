@@ -478,6 +478,26 @@ for (const [when, later] of [
     },
   );
 
+const selling = (generatedWh) => ({
+  blocks: [
+    {},
+    {},
+    { late: [SUNNY_DAY] },
+    ...Array(4).fill({ trades: [TRADE] }),
+    withArrears(generatedWh).blocks.at(-1),
+  ],
+});
+
+withStreet(
+  "a neighbour keeps its sales if the home's own use is too small to be taken back",
+  selling(4_000n),
+  async ({ run }) => {
+    const { doubts, bills } = await run(1, 9);
+    assert.equal([doubts, bills.flatMap((bill) => bill.doubts ?? [])], [[], []]);
+    assert.match((await run(1, 9, {}, selling(125_000n))).doubts.at(-1), "0002 neighbour-meter 32000");
+  },
+);
+
 test("a search that begins between the generation and the late purchases still finds that generation", () =>
   withTemporaryDirectory(async (directory) => {
     const blocks = [{}, {}, { late: [SUNNY_DAY] }, ...Array(4).fill({}), ARREARS, {}, {}, LATE_PURCHASES];
