@@ -131,12 +131,16 @@ function withSteadyFactor(period: MismatchPeriod, before: MismatchPeriod | undef
   return isClose ? { ...period, factorPpm: before.factorPpm } : period;
 }
 
-/** A meter that fails again and again must not displace the only period of another one, or one that still lasts. */
+/**
+ * A meter that fails again and again must not displace the only period of another one. Its periods leave in the order
+ * of their ends, so that the neighbours have time to learn the end of a long one.
+ */
 function oldestOfCommonestMeter(sorted: readonly MismatchPeriod[]): number {
   const counts = new Map<string, number>();
   for (const period of sorted) counts.set(meterKey(period), (counts.get(meterKey(period)) ?? 0) + 1);
   const most = Math.max(...counts.values());
-  const isCommonest = (period: MismatchPeriod) => counts.get(meterKey(period)) === most;
-  const ended = sorted.findIndex((period) => isCommonest(period) && period.to !== null);
-  return ended === -1 ? sorted.findIndex(isCommonest) : ended;
+  const ends = sorted.map((one) =>
+    counts.get(meterKey(one)) === most ? (one.to ?? Number.MAX_VALUE) : Infinity,
+  );
+  return ends.indexOf(Math.min(...ends));
 }

@@ -97,11 +97,15 @@ export function withReports(
 ): KeptReports {
   const known = Map.groupBy([...before.former, ...before.reports], ({ member }) => member);
   const former = [...known].flatMap(([member, lists]) => {
-    const reported = new Set(reports.find((report) => report.member === member)?.periods.map(periodKey));
+    const report = reports.find((one) => one.member === member);
+    const reported = new Set(report?.periods.map(periodKey));
     const dropped = lists
       .flatMap(({ periods }) => periods.filter((one) => !reported.has(periodKey(one))))
       .slice(-MAX_FORMER_PERIODS)
-      .map((one) => endedBy(one, interval));
+      // A present member's period has ended at an unknown time, so no amount may be proposed for it.
+      .map((one) =>
+        endedBy(report && one.to === null ? { ...one, cause: "scale", factorPpm: 0 } : one, interval),
+      );
 
     // Earlier releases read the file only if no list is longer than a report.
     const parts = Map.groupBy(dropped, (_, at) => Math.floor(at / MAX_MISMATCH_PERIODS));

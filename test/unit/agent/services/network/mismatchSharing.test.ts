@@ -9,6 +9,7 @@ import type { CounterMismatch } from "../../../../../agent/core/metering/counter
 import {
   MAX_MISMATCH_PERIODS,
   type MismatchPeriod,
+  periodsToReport,
 } from "../../../../../agent/core/metering/mismatchPeriods.ts";
 import { signMessage } from "../../../../../agent/core/signature.ts";
 import {
@@ -232,6 +233,16 @@ test("every gateway keeps the periods that a full report drops, and a lasting on
     const stored = street.storedAt(name).toSorted((one, other) => one.from - other.from);
     assert.equal(stored, [REPORTED, ...ended], name);
   }
+});
+
+test("a long period outlasts the jumps that ended before it, and has no factor if its end was missed", () => {
+  const terms = { nowMs: 2_000 * QUARTER, intervalMs: QUARTER };
+  const periods = periodsToReport([{ ...OPEN, untilMs: 410 * QUARTER }, ...jumps(130)], [], terms);
+  assert.equal([periods.length, periods[0]], [128, { ...REPORTED, to: 410 }]);
+
+  const report = { member: MEMBERS.a.id, counter: 1, periods: [REPORTED], signature: new Uint8Array(64) };
+  const { former } = withReports({ reports: [report], former: [] }, [{ ...report, periods: [] }], 1_400);
+  assert.equal(former[0].periods, [{ ...REPORTED, factorPpm: 0, to: 1_400 }]);
 });
 
 test("a home that reports without end loses its own oldest periods, and displaces no former member's", () => {
