@@ -316,6 +316,7 @@ test("a handover between two running gateways asks for no number, even if the ne
     await writeFile(join(second.data, "restored"), "0");
     await second.ok(`${TAKE_OVER} as grid-admin`);
     await street.nextBlock();
+    assert.match((await second.run(`${second.billLine(31)} --last-bill 600`)).error, "lack no bill");
     assert.equal(await second.bill(31), SECOND_BILLS);
   }));
 

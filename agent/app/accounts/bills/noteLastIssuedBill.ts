@@ -4,8 +4,9 @@
  * @source docs/reference/bills.md, "Numbers"
  */
 
-import { forgetRestore } from "../../../config/stored/accountsFiles.ts";
+import { forgetRestore, isRestored } from "../../../config/stored/accountsFiles.ts";
 import {
+  isLastBillUnknown,
   noteLastBillEpoch,
   noteLastBillKnown,
   noteUsedNumber,
@@ -46,6 +47,10 @@ export async function noteLastIssuedBill(accounting: Accounting, typed: string):
     storedNumber(await issuedNumbering(issued), typed);
   if (number === null || number > lastNumber + MAX_LOST_BILLS)
     throw refusal(msg`${typed} is not the number of one of the next ${MAX_LOST_BILLS} bills`);
+
+  // A street cannot take skipped numbers back.
+  if (!isSite && number > lastNumber && !isRestored(dataDirectory) && !isLastBillUnknown(dataDirectory))
+    throw refusal(msg`these accounts lack no bill, so no number is skipped`);
 
   // The numbers are stored first, so that a power cut leaves the question open.
   await accounting.guard(async () => {
