@@ -8,7 +8,7 @@ import { type IntervalIndex, type Wh, wh } from "../units.ts";
 import type { Coverage, Gap } from "./coverage.ts";
 import { largestAdvance, type MeterPeriod, NOT_READ, type Registers, registerCount } from "./energy.ts";
 import { isNeverRead } from "./generatorBase.ts";
-import { type CountedBoundary, gapUpToCounters } from "./periodicCounters.ts";
+import { type CountedBoundary, gapUpTo } from "./periodicCounters.ts";
 import { pieceOf } from "./piece.ts";
 import type { CatchUpContent, Reading } from "./reading.ts";
 import { hasOnlyRisen, toOldMeterBase } from "./swap.ts";
@@ -27,7 +27,7 @@ export type CatchUpTerms = { readonly believedWh: Wh } | null;
  * reading, except that from protocol version 5 on a generator that fell is reported with no advance.
  *
  * @param pending the gateway's own readings that can still be settled
- * @param counted registers that no reading states, and up to which a gap may be settled
+ * @param counted registers that no reading states, and up to which a gap may be settled, oldest first
  */
 export function pendingCatchUps(
   member: RosterMember,
@@ -37,8 +37,15 @@ export function pendingCatchUps(
   counted: readonly CountedBoundary[] = [],
 ): readonly CatchUpToSign[] {
   return coverage.gaps.flatMap((gap) => {
-    const isWaiting = pending.some((reading) => covers(reading, member, gap));
-    return isWaiting ? [] : catchUpOf(gapUpToCounters(gap, counted), member, terms);
+    if (pending.some((reading) => covers(reading, member, gap))) return [];
+    if (gap.after !== null) return catchUpOf(gap, member, terms);
+
+    // The first counters that give a reading end it, because one of more than an hour is never traded.
+    for (const end of counted.filter(({ boundary }) => gap.from < boundary && boundary <= gap.to + 1)) {
+      const catchUps = catchUpOf(gapUpTo(gap, end), member, terms);
+      if (catchUps.length > 0) return catchUps;
+    }
+    return [];
   });
 }
 

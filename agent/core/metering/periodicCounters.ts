@@ -57,20 +57,12 @@ export function openingSample<Meter extends BoundaryMeter>(
   return end.map((meter) => ({ ...meter, ...unread }));
 }
 
-/**
- * Returns the part of a gap that ends at its first counted boundary, if no settled reading follows it. Else the gap.
- * A later boundary would settle more at once, but a catch-up reading of more than an hour is never traded.
- *
- * @param counted oldest first
- */
-export function gapUpToCounters(gap: Gap, counted: readonly CountedBoundary[]): Gap {
-  const end = counted.find(({ boundary }) => boundary > gap.from);
-  if (end === undefined || end.boundary > gap.to + 1 || gap.after !== null) return gap;
-  const to = end.boundary - 1;
+/** Returns the part of a gap that ends at a counted boundary in it. */
+export function gapUpTo(gap: Gap, { boundary, registers }: CountedBoundary): Gap {
   return {
     ...gap,
-    to: intervalIndex(to),
-    after: { registers: end.registers, carry: wh(0n) },
-    swaps: gap.swaps.filter(({ interval }) => interval <= to),
+    to: intervalIndex(boundary - 1),
+    after: { registers, carry: wh(0n) },
+    swaps: gap.swaps.filter(({ interval }) => interval < boundary),
   };
 }

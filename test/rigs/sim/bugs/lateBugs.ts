@@ -126,8 +126,8 @@ export const LATE_BUGS: readonly PlantedBug[] = [
     patches: [
       {
         file: "agent/core/metering/pendingCatchUps.ts",
-        from: "return isWaiting ? [] : catchUpOf(gapUpToCounters(gap, counted), member, terms);",
-        to: "void isWaiting; return catchUpOf(gapUpToCounters(gap, counted), member, terms);",
+        from: "if (pending.some((reading) => covers(reading, member, gap))) return [];",
+        to: "void pending; void covers;",
       },
     ],
     hunts: HUNTS,

@@ -57,6 +57,19 @@ test("wait until their end is known, and are skipped where a register fell", () 
     assert.equal(spansOf([gap]), []);
 });
 
+test("end at the first waiting counters inside them in which no register has fallen", () => {
+  const coverage = { edge: null, gaps: [{ ...GAP, after: null }], swaps: [] };
+  // The first counters are those at the start of the gap, and the fifth lie beyond its end.
+  const endsOf = (...registers: number[]) => {
+    const counted = registers.map((register, steps) => ({ ...edge(register), boundary: at(2 + steps) }));
+    return pendingCatchUps(member, coverage, [], null, counted).map(({ interval }) => interval);
+  };
+  assert.equal(endsOf(10, 11, 12, 13), [at(2)]);
+  assert.equal(endsOf(10, 9, 12, 13), [at(3)]);
+  assert.equal(endsOf(10, 9, 9, 13), [at(4)]);
+  assert.equal(endsOf(10, 9, 9, 9, 14), []);
+});
+
 test("wait only for the gateway's own readings inside them that state energy or a reset", () => {
   const span = { kind: "spanning", from: at(1), meters: [] } as const;
   for (const waiting of [
