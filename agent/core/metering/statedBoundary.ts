@@ -75,16 +75,18 @@ export function isStandIn(meter: BoundaryMeter): meter is SampledMeter {
 }
 
 /**
- * Restores each meter's last reported registers from the ledger and the pending readings. The result is empty
- * after a reset.
+ * Restores each meter's last reported registers from the ledger, the pending readings and the counters that wait for a
+ * catch-up reading. The result is empty after a reset.
  *
  * @param nextInterval the oldest interval that is not closed
  * @param pending this gateway's readings that are not yet in a block, oldest first
+ * @param counted the newest counters that wait for a catch-up reading
  */
 export function recalledCounters(
   coverage: Coverage,
   nextInterval: IntervalIndex,
   pending: readonly Reading[],
+  counted?: CountedBoundary,
 ): Counters {
   const open = coverage.gaps.find(({ to }) => to === nextInterval - 1);
   const edge = open === undefined ? coverage.edge : open.before;
@@ -96,6 +98,11 @@ export function recalledCounters(
     if (content.kind === "measured") [registers, until] = [content.meters.map(({ end }) => end), interval];
     if (content.kind === "missing" && content.reason === "register-reset") registers = [];
   }
+
+  // A reset leaves no registers until a reading states new ones, and that reading is later than the old counters.
+  if (counted !== undefined && counted.boundary > until && registers.length > 0)
+    [registers, until] = [counted.registers, counted.boundary];
+
   const swaps = [...(open?.swaps ?? []), ...coverage.swaps].filter(({ interval }) => interval >= until);
   return registers.map((last, place) => ({
     registers: swaps.findLast(({ meter }) => meter === place)?.newStart ?? last,

@@ -47,9 +47,9 @@ export class MeteringService {
     this.#serials = new MeterSerials(options.enrolledSerial, modules.logger);
     this.#reader = new MeterReader(modules.meters, this.#serials, modules);
     const stored = modules.meterRecords?.observationsOf(modules.meters) ?? [];
-    this.#counters = new OwnCounters(options.counters, modules.logger, stored);
     this.#resets = modules.baseline?.resets() ?? [];
     this.#counted = modules.baseline?.counted() ?? [];
+    this.#counters = new OwnCounters(options.counters, modules.logger, stored, this.#counted.at(-1));
     this.#signer = new IntervalSigner(options, {
       ...modules,
       schedule: this.#reader.schedule,

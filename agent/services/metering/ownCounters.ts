@@ -18,6 +18,7 @@ import { isNeverRead } from "../../core/metering/generatorBase.ts";
 import type { BoundaryMeter, SampledMeter } from "../../core/metering/intervalContent.ts";
 import { type Observations, resumed } from "../../core/metering/observations.ts";
 import type { CatchUpTerms } from "../../core/metering/pendingCatchUps.ts";
+import type { CountedBoundary } from "../../core/metering/periodicCounters.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import {
   type BoundaryTerms,
@@ -40,8 +41,8 @@ export type CounterFacts = {
   readonly terms: (boundary: IntervalIndex) => BoundaryTerms;
   /** The enrolment indices of the meters of solar plants. */
   readonly solar?: readonly number[];
-  /** Returns the counters that earlier runs reported. */
-  readonly recalled: () => Counters;
+  /** Returns the counters that earlier runs reported, or that they stored in `counted` if those are newer. */
+  readonly recalled: (counted?: CountedBoundary) => Counters;
   /** Returns true for an interval that is closed and lies in no gap. */
   readonly isSettled: (interval: IntervalIndex) => boolean;
   /** Returns true while a reading that reports a reset is waiting for a block. */
@@ -68,6 +69,7 @@ export class OwnCounters {
   readonly #facts: CounterFacts;
   readonly #logger: Logger;
   readonly #stored: readonly (Observations | undefined)[];
+  readonly #counted: CountedBoundary | undefined;
   #known: Counters = [];
   /**
    * Until this run has read all meters at one boundary, a ledger that is catching up may have newer values.
@@ -78,9 +80,18 @@ export class OwnCounters {
   /** The counters of the generators whose advance is never reported. They serve only to check what is shown. */
   readonly #withheld = new Map<number, Counter>();
 
-  /** @param stored each meter's observations from earlier runs */
-  constructor(facts: CounterFacts, logger: Logger, stored: readonly (Observations | undefined)[]) {
+  /**
+   * @param stored each meter's observations from earlier runs
+   * @param counted the newest counters that an earlier run stored for a catch-up reading
+   */
+  constructor(
+    facts: CounterFacts,
+    logger: Logger,
+    stored: readonly (Observations | undefined)[],
+    counted?: CountedBoundary,
+  ) {
     this.#stored = stored;
+    this.#counted = counted;
     this.#facts = facts;
     this.#logger = logger;
   }
@@ -171,13 +182,16 @@ export class OwnCounters {
   }
 
   #knownAfter(swaps: readonly BegunSwap[], length: number): Counters {
-    const recalled = this.#isRecalling ? this.#facts.recalled() : [];
+    const recalled = this.#isRecalling ? this.#facts.recalled(this.#counted) : [];
+    // Stored counters that follow a swap are already the new meter's, even if the swap still waits for a block.
+    const since = this.#isRecalling ? (this.#counted?.boundary ?? 0) : 0;
+
     return Array.from({ length }, (_, place): Counter | null => {
       const own = this.#known[place] ?? null;
       const earlier = recalled[place];
 
       // A new meter may have been counting ever since the old one was last read, long before the swap was reported.
-      const swap = swaps.findLast(({ meter }) => meter === place);
+      const swap = swaps.findLast(({ meter, interval }) => meter === place && interval >= since);
       const lastRead = (own ?? earlier)?.at ?? Number.POSITIVE_INFINITY;
       if (swap !== undefined)
         return { registers: swap.newStart, at: intervalIndex(Math.min(swap.interval, lastRead)) };
@@ -246,8 +260,8 @@ export function counterFacts(
       const stated = lastStated(settled().coverage, state().nextInterval, waiting());
       return mustJoinGap(measured, stated, member, termsAt(measured.interval, genesis, state(), member));
     },
-    recalled: () => {
-      const counters = recalledCounters(settled().coverage, state().nextInterval, waiting());
+    recalled: (counted) => {
+      const counters = recalledCounters(settled().coverage, state().nextInterval, waiting(), counted);
       // Before protocol version 3, a new key inherits the registers of whatever meters the old key had.
       const expected = expectedRegisters(member);
       const lengths = counters.map((one) => one?.registers.length ?? 0);

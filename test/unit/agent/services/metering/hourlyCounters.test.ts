@@ -2,6 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readState } from "../../../../../agent/core/ledger/state/state.ts";
+import type { SignedTransaction } from "../../../../../agent/core/ledger/state/transaction.ts";
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { laterInterval } from "../../../../../agent/core/metering/interval.ts";
 import { meterFaults } from "../../../../../agent/services/health/meterFaults.ts";
@@ -21,11 +22,29 @@ const bothWays = (atMs: number) => 3_600 * ([1, 0, 2, -1, 1, -2, 0][Math.floor(a
 const drawing = (atMs: number) => Math.abs(bothWays(atMs));
 
 /** Returns a home whose last meter is hourly, 30 s after the first full hour at which its gateway runs. */
-async function home(maker: HourlyMaker, roles: readonly Enrolled[] = ["grid"], edition = 5) {
+async function home(
+  maker: HourlyMaker,
+  roles: readonly Enrolled[] = ["grid"],
+  edition = 5,
+  powerAt = bothWays,
+) {
   const street = new MeteredStreet({ a: roles }, { contracts: contractsOf(edition) });
   const clock = street.gatewayClock();
-  const meter = new HourlyMeter(clock, maker, bothWays, "");
+  const meter = new HourlyMeter(clock, maker, powerAt, "");
+  const gateway = street.home("a");
   street.meter("a", roles.length - 1).driver = { ...meter.meter, meterSerial: async () => null };
+
+  let file: Uint8Array | null = null;
+  const keep = async (bytes: Uint8Array) => {
+    file = bytes;
+  };
+  const open = () => openBaselines({ load: async () => file, keep }, gateway.log);
+  const reboot = async () => {
+    street.switchOff("a");
+    gateway.baselineOf = await open();
+    street.switchOn("a");
+  };
+
   await street.start();
   do await street.pass(1);
   while (clock.nowMs() % HOUR_MS > MINUTE_MS);
@@ -37,7 +56,7 @@ async function home(maker: HourlyMaker, roles: readonly Enrolled[] = ["grid"], e
   };
   const settled = () => street.standing("a").consumed - street.standing("a").generated;
   const net = (from: number, to: number) => flowed(from, to).imported - flowed(from, to).exported;
-  return { street, meter, flowed, settled, net };
+  return { street, gateway, meter, reboot, flowed, settled, net };
 }
 
 const quarters = suite("hourly counters in a street with intervals of 15 minutes");
@@ -118,17 +137,7 @@ quarters("counters that were stored at a restart of the agent are dated without 
 quarters(
   "the hours of an outage before a reboot are settled one by one, and then leave the file",
   async () => {
-    const { street, flowed } = await home("aidon");
-    const gateway = street.home("a");
-    let file: Uint8Array | null = null;
-    const keep = async (bytes: Uint8Array) => {
-      file = bytes;
-    };
-    const reboot = async () => {
-      street.switchOff("a");
-      gateway.baselineOf = await openBaselines({ load: async () => file, keep }, gateway.log);
-      street.switchOn("a");
-    };
+    const { street, gateway, reboot, flowed } = await home("aidon");
     await street.pass(1);
     await reboot();
     gateway.isCutOff = true;
@@ -143,6 +152,91 @@ quarters(
     assert.is(gateway.baselineOf?.(gateway.member).counted().length, 1);
   },
 );
+
+/** Returns a home with an inverter that stores its counters, an interval into the second hour after its opening. */
+async function solarHome(role: "consumption" | "grid") {
+  const opened = await home("aidon", ["generation", role], 5, () => 3_600);
+  await opened.reboot();
+  await opened.street.pass(5);
+  return { ...opened, inverter: opened.street.meter("a", 0) };
+}
+
+for (const role of ["consumption", "grid"] as const)
+  quarters(`a reboot while the inverter beside a ${role} meter sleeps pays no generation twice`, async () => {
+    const { street, gateway, inverter, reboot } = await solarHome(role);
+    gateway.isCutOff = true;
+    await street.pass(4, { a: [400] });
+    inverter.isSilent = true;
+    await street.pass(4);
+    await reboot();
+    await street.pass(4);
+    inverter.isSilent = false;
+    gateway.isCutOff = false;
+    await street.pass(8);
+    assert.is(street.standing("a").generated, 1_600);
+  });
+
+for (const isOnLedger of [true, false])
+  for (const newMeterWh of [0, 400])
+    quarters(
+      `a reboot ${newMeterWh ? "after" : "before"} the first counters of a swap that ${isOnLedger ? "is in" : "waits for"} a block counts each inverter once`,
+      async () => {
+        const { street, gateway, inverter, reboot } = await solarHome("consumption");
+        gateway.isCutOff = true;
+        await street.pass(3, { a: [400] });
+        await street.pass(1);
+
+        // The street adds a reported swap to its next block, so one that waits is taken out again.
+        await street.swap("a", 0);
+        const waiting = isOnLedger ? [] : (street.waiting() as SignedTransaction[]).splice(0);
+        await street.pass(1);
+        if (newMeterWh > 0) await street.pass(2, { a: [newMeterWh / 2] });
+
+        inverter.isSilent = true;
+        await reboot();
+        for (const { content } of waiting.map(({ transaction }) => transaction))
+          if (content.kind === "meter-swap") gateway.run?.metering.noteSwap(content.swap, content.newSerial);
+        await street.pass(4);
+
+        for (const { transaction } of waiting) street.submit("a", transaction.content);
+        inverter.isSilent = false;
+        gateway.isCutOff = false;
+        await street.pass(12);
+        assert.is(street.standing("a").generated, 1_200 + newMeterWh);
+      },
+    );
+
+quarters("a register that falls a little at a reboot keeps its value, and costs no hour", async () => {
+  let powerW = -3_600;
+  const { street, gateway, meter, reboot } = await home("aidon", ["grid"], 5, () => powerW);
+  await reboot();
+  gateway.isCutOff = true;
+  await street.pass(2);
+  powerW = 3_600;
+  await street.pass(3);
+  meter.registers[1] -= 10;
+  await reboot();
+  await street.pass(4);
+  gateway.isCutOff = false;
+  await street.pass(3);
+  assert.equal(
+    catchUps(street).map(({ exported, imported }) => exported + imported),
+    [3_600, 3_600],
+  );
+});
+
+quarters("a reboot after a reset does not return to the counters before it", async () => {
+  const { street, gateway, meter, reboot, flowed } = await home("aidon");
+  await reboot();
+  gateway.isCutOff = true;
+  await street.pass(5);
+  meter.registers = [0, 0];
+  await street.pass(2 * 4);
+  await reboot();
+  gateway.isCutOff = false;
+  await street.pass(2 * 4 + 2);
+  assert.equal(catchUps(street), [flowed(0, 1), flowed(4, 5)]);
+});
 
 quarters("a lost list, a repeated list and a restart delay energy, but lose none", async () => {
   const { street, meter, settled, net } = await home("aidon");
