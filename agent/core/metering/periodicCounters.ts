@@ -5,8 +5,8 @@
  *
  * @source docs/reference/utility-meters.md, "Meters that send their counters once an hour"
  */
-import { type IntervalIndex, intervalIndex, wh } from "../units.ts";
-import type { Gap } from "./coverage.ts";
+import { HOUR_MS, type IntervalIndex, intervalIndex, wh } from "../units.ts";
+import { type Gap, oldestOpen } from "./coverage.ts";
 import { NOT_READ, type Registers } from "./energy.ts";
 import { boundaryToleranceMs, intervalStartMs } from "./interval.ts";
 import type { BoundaryMeter, SampledMeter } from "./intervalContent.ts";
@@ -55,6 +55,16 @@ export function openingSample<Meter extends BoundaryMeter>(
   const takenAtMs = intervalStartMs(interval, intervalMs);
   const unread = { takenAtMs, activePowerW: null, resolutionMilliWh: NOT_READ, frames: [] };
   return end.map((meter) => ({ ...meter, ...unread }));
+}
+
+/**
+ * Returns true if the counters at `boundary` are worth keeping at the boundary `now`. After a day, only those of full
+ * hours are kept. That limits their number, and a catch-up reading of one hour is still traded.
+ */
+export function isWorthKeeping(boundary: IntervalIndex, now: IntervalIndex, intervalMs: number): boolean {
+  const isRecent = (now - boundary) * intervalMs <= 24 * HOUR_MS;
+  const isFullHour = intervalStartMs(boundary, intervalMs) % HOUR_MS === 0;
+  return boundary > oldestOpen(now, intervalMs) && (isRecent || isFullHour);
 }
 
 /** Returns the part of a gap that ends at a counted boundary in it. */

@@ -33,9 +33,16 @@ export type OwnBaseline = {
 /** Returns a member's baseline. One that was read from other meters does not count. */
 export type BaselineOf = (member: Pick<RosterMember, "id" | "meters">) => OwnBaseline;
 
-/** Each member can have a baseline, and the other rows are for resets and hourly counters. The oldest rows are dropped first. */
-const MAX_ROWS = 2 * MAX_MEMBERS;
+/** Each member can have a baseline, and the other rows are for resets. The oldest rows are dropped first. */
+const MAX_BASELINES = 2 * MAX_MEMBERS;
+/** One home's counters of 35 days fit, and the file stays below the 256 KiB that its store reads. */
+const MAX_COUNTED = 1_000;
+const MAX_ROWS = MAX_BASELINES + MAX_COUNTED;
+/** The keys of counters begin with this. The other keys are hashes. */
+const COUNTED = "counted:";
 const FILE = list(tuple(text(128), text(64), interval, list(list(energy, 2), MAX_METERS)), MAX_ROWS);
+
+type Rows = ReturnType<typeof FILE>;
 
 /** Reads the stored baselines. A damaged file counts as empty, and a failed write is only logged. */
 export async function openBaselines(store: CounterSeriesStore, logger: Logger): Promise<BaselineOf> {
@@ -60,21 +67,21 @@ export async function openBaselines(store: CounterSeriesStore, logger: Logger): 
   return ({ id, meters }) => {
     // Registers apply only to the meters from which they were read. The key also tells the kinds of row apart.
     const listed = meters.map(({ role, serial }) => [role, serial]);
-    const countedKey = hashOf(encode(["counted", listed]));
     const resetKey = hashOf(encode(["reset", listed]));
     const baselineKey = hashOf(encode(listed));
+    const countedKey = COUNTED + baselineKey.slice(0, 8);
 
-    // Hourly counters come first, because dropping one costs trades but no energy.
     const keep = (changedKey: string, changed: readonly CountedBoundary[]) => {
-      const own = [countedKey, resetKey, baselineKey].flatMap((key): typeof rows =>
-        (key === changedKey ? changed : get(id, key)).map(({ boundary, registers }) => [
-          id,
-          key,
-          boundary,
-          registers,
-        ]),
+      const own = [countedKey, resetKey, baselineKey].flatMap(
+        (key): Rows =>
+          (key === changedKey ? changed : get(id, key)).map(({ boundary, registers }) => [
+            id,
+            key,
+            boundary,
+            registers,
+          ]),
       );
-      rows = [...rows.filter(([member]) => member !== id), ...own].slice(-MAX_ROWS);
+      rows = withinLimits([...rows.filter(([member]) => member !== id), ...own]);
       return turns.take(write);
     };
 
@@ -87,4 +94,11 @@ export async function openBaselines(store: CounterSeriesStore, logger: Logger): 
       setCounted: (counted) => keep(countedKey, counted),
     };
   };
+}
+
+/** Dropping counters costs trades but no energy, so they have their own limit and displace no other row. */
+function withinLimits(rows: Rows): Rows {
+  const counted = rows.filter(([, key]) => key.startsWith(COUNTED)).sort((one, other) => one[2] - other[2]);
+  const others = rows.filter(([, key]) => !key.startsWith(COUNTED));
+  return [...counted.slice(-MAX_COUNTED), ...others.slice(-MAX_BASELINES)];
 }

@@ -1,6 +1,6 @@
 /** Reads every meter at each interval boundary, judges its counters, and has the interval that ended signed. */
 
-import { type Gap, oldestOpen } from "../../core/metering/coverage.ts";
+import type { Gap } from "../../core/metering/coverage.ts";
 import type { Registers } from "../../core/metering/energy.ts";
 import { intervalAt, intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
 import type { CounterHistory } from "../../core/metering/lateSwap.ts";
@@ -8,6 +8,7 @@ import type { WatchTerms } from "../../core/metering/observations.ts";
 import {
   type CountedBoundary,
   countedBoundary,
+  isWorthKeeping,
   periodicBoundary,
 } from "../../core/metering/periodicCounters.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
@@ -273,9 +274,11 @@ export class MeteringService {
     if (counted === null) return;
 
     // Later boundaries come from a clock that has since been set back.
-    const oldest = oldestOpen(boundary, genesis.intervalMs);
     const waiting = this.#counted.filter(
-      ({ boundary: at }) => oldest < at && at < boundary && !counters.isSettled(laterInterval(at, -1)),
+      ({ boundary: at }) =>
+        at < boundary &&
+        isWorthKeeping(at, boundary, genesis.intervalMs) &&
+        !counters.isSettled(laterInterval(at, -1)),
     );
     this.#counted = [...waiting, counted];
     await this.#modules.baseline?.setCounted(this.#counted);
