@@ -53,7 +53,7 @@ export type AccountsState = Omit<AccountsOverview, "accounts"> & {
   /** The periods of a street's or a site's bills that reach into several months. Present only if there are any. */
   readonly billedAcrossMonths?: readonly { readonly from: string; readonly to: string }[];
   /** The day on which a street's or a site's earliest bill begins. Present only once a bill is issued. */
-  readonly firstBilledDay?: string;
+  readonly firstBilledDay?: string | undefined;
   /** Why the issued bills or the records of SEPA files cannot be read, or are not the current ones. */
   readonly damage: readonly JobRefusal[];
   readonly currency: string | null;
