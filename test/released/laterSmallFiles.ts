@@ -1,4 +1,6 @@
 /** The small files and fields that release 0.6.0 has added, and that the stored street lacks. */
+
+import { existsSync } from "node:fs";
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -19,7 +21,7 @@ import {
   noteCopyMade,
   readCopyLineage,
 } from "../../agent/config/stored/copyLineageFile.ts";
-import { keyHash } from "../../agent/config/stored/ownerFiles.ts";
+import { keyHash, NO_PROFILE_PATH } from "../../agent/config/stored/ownerFiles.ts";
 import { copyIdOf } from "../../agent/core/records/backupCopy.ts";
 import { openBaselines } from "../../agent/services/metering/baselines.ts";
 import { decodeRecords, encodeRecords } from "../../agent/services/metering/storedMeterRecords.ts";
@@ -62,6 +64,8 @@ export const LATER_SMALL_FILES = {
   owner: { allowsReports: false, keptBackupCodeHash: keyHash(BACKUP_CODE), allowsHttp: [false, false] },
   actions: NEW_ACTIONS,
   resets: [{ boundary: 1_989_001, registers: [[5n, 7n]] }],
+  counted: [{ boundary: 1_989_004, registers: [[11n, 13n]] }],
+  refusesProfile: true,
   meterRecords: {
     meters: [
       {
@@ -100,7 +104,7 @@ export const LATER_SMALL_FILES = {
 
 /** Adds the files to a directory that `writeSmallFiles` has written. */
 export async function writeLaterSmallFiles(data: string): Promise<void> {
-  const { bills, invoiceEntry, lineage, resets, meterRecords } = LATER_SMALL_FILES;
+  const { bills, invoiceEntry, lineage, resets, counted, meterRecords } = LATER_SMALL_FILES;
   await numbers.startCountingCopiedBills(data, bills.copied);
   await numbers.noteUsedNumber(data, bills.used);
   await numbers.noteLastBillEpoch(data, bills.epoch);
@@ -121,10 +125,12 @@ export async function writeLaterSmallFiles(data: string): Promise<void> {
   await listGateway(data, { name: "oak-1", id: supportIdOf(supportKey) }, "kept");
 
   await allowReports({ files: ownerOf(data), audit: async () => {} }, false);
+  await ownerOf(data).allowProfile(false);
   await noteBackupCodeKept(ownerOf(data), BACKUP_CODE);
   for (const action of NEW_ACTIONS) await appendAudit(data, { atMs: 1_790_000_007_000, action });
 
   await (await baselineOf(data)).setResets(resets);
+  await (await baselineOf(data)).setCounted(counted);
   await writeFile(join(data, "meter-records.json"), encodeRecords(meterRecords));
 }
 
@@ -159,6 +165,8 @@ export async function readLaterSmallFiles(data: string): Promise<unknown> {
     },
     actions: readAudit(data).map(({ action }) => action),
     resets: (await baselineOf(data)).resets(),
+    counted: (await baselineOf(data)).counted(),
+    refusesProfile: existsSync(join(data, NO_PROFILE_PATH)),
     meterRecords: decodeRecords(await readFile(join(data, "meter-records.json"))),
   };
 }
