@@ -11,6 +11,7 @@ import type { ChangesView } from "../../../agent/api/changes.ts";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import { paymentReference } from "../../../agent/app/accounts/paymentReference.ts";
 import { unpackCopy } from "../../../agent/app/accounts/treasury/copy.ts";
+import { readIssuedBills } from "../../../agent/config/stored/issuedBillsFiles.ts";
 import { waitingHandoverFile } from "../../../agent/config/stored/waitingHandoverFile.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";
@@ -316,8 +317,12 @@ test("a handover between two running gateways asks for no number, even if the ne
     await writeFile(join(second.data, "restored"), "0");
     await second.ok(`${TAKE_OVER} as grid-admin`);
     await street.nextBlock();
-    assert.match((await second.run(`${second.billLine(31)} --last-bill 600`)).error, "lack no bill");
+    const unconfirmed = `${second.billLine(31).replace(" --yes", "")} --last-bill 600`;
+    assert.is((await second.run(unconfirmed, { answers: ["n"] })).code, "BOOKS_UNCONFIRMED");
     assert.equal(await second.bill(31), SECOND_BILLS);
+
+    await second.ok(`${second.billLine(31)} --last-bill 20`);
+    assert.is((await readIssuedBills(second.data, null)).length, 20);
   }));
 
 test("the real treasurer keeps its accounts when a neighbour has claimed first, and only new blocks travel", () =>

@@ -29,9 +29,14 @@ const MAX_LOST_BILLS = 2_000;
  * after it.
  *
  * @param typed its printed or stored number
+ * @param confirmSkip throws unless a street that seems to lack no bill is to skip that many numbers
  * @throws EntryError `ENTRY_INVALID`
  */
-export async function noteLastIssuedBill(accounting: Accounting, typed: string): Promise<void> {
+export async function noteLastIssuedBill(
+  accounting: Accounting,
+  typed: string,
+  confirmSkip?: (count: number) => Promise<void>,
+): Promise<void> {
   const refusal = (why: string) => new EntryError("ENTRY_INVALID", { field: "lastBill", why });
   if (accounting.kind === "community")
     throw refusal(msg`a community does not need the number of its last bill`);
@@ -48,9 +53,11 @@ export async function noteLastIssuedBill(accounting: Accounting, typed: string):
   if (number === null || number > lastNumber + MAX_LOST_BILLS)
     throw refusal(msg`${typed} is not the number of one of the next ${MAX_LOST_BILLS} bills`);
 
-  // A street cannot take skipped numbers back.
-  if (!isSite && number > lastNumber && !isRestored(dataDirectory) && !isLastBillUnknown(dataDirectory))
-    throw refusal(msg`these accounts lack no bill, so no number is skipped`);
+  // A street cannot take skipped numbers back, but an earlier answer may have been too low.
+  if (!isSite && number > lastNumber && !isRestored(dataDirectory) && !isLastBillUnknown(dataDirectory)) {
+    if (confirmSkip === undefined) throw refusal(msg`these accounts lack no bill, so no number is skipped`);
+    await confirmSkip(number - lastNumber);
+  }
 
   // The numbers are stored first, so that a power cut leaves the question open.
   await accounting.guard(async () => {
