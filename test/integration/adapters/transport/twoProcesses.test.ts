@@ -65,6 +65,11 @@ test("messages are delivered in both directions, and both processes exit without
     await until("left hears right", () =>
       said(left, { kind: "heard", text: "from right", peerId: right.peerId }),
     );
+
+    // A receiver's report can reach this process before the sender's own.
+    await until("both have reported their message", () =>
+      gateways.every(({ reports }) => reports.some(({ kind }) => kind === "published")),
+    );
     assert.ok(said(left, { kind: "published", text: "from left", recipients: 1 }));
     assert.ok(said(right, { kind: "published", text: "from right", recipients: 1 }));
     assert.equal(await Promise.all(gateways.map(end)), [0, 0]);
