@@ -14,7 +14,7 @@ import { householdMeter, leadToGuest, startMeters } from "../emulated/meterLine.
 import type { Notes } from "../emulated/notes.ts";
 import { diskOf, packageRig, type Workbench } from "../emulated/packageRig.ts";
 import { type DebianPart, KERNEL } from "../emulated/recipe.ts";
-import { PLAIN_INIT, plainInit, writePlainInitrd } from "../piOs/plainInitrd.ts";
+import { plainInit, writePlainInitrd } from "../piOs/plainInitrd.ts";
 import { runRig } from "../rig.ts";
 
 const PART: DebianPart = {
@@ -89,7 +89,7 @@ async function buildMachine({ directory, system, deb }: Workbench): Promise<read
     // qemu's Cortex-A76 is the processor of a Raspberry Pi 5.
     ...["-M", "virt", "-cpu", "cortex-a76", "-m", "1024", ...(await diskOf(system, 1_024))],
     ...["-kernel", join(system, `boot/vmlinuz-${version}`), "-initrd", initrd],
-    ...["-append", `${PLAIN_INIT} console=hvc0 loglevel=2 panic=-1 kpti=0 init_on_alloc=0`],
+    ...["-append", "console=hvc0 loglevel=2 panic=-1 kpti=0 init_on_alloc=0"],
     ...["-chardev", "stdio,id=shell", "-device", "virtio-serial-pci", "-device", "virtconsole,chardev=shell"],
   ];
 }

@@ -17,19 +17,19 @@ import type { BootFiles } from "../emulated/bootFiles.ts";
 import { debianPart, type PartStore } from "../emulated/debianPart.ts";
 import { KERNEL, SYSTEM } from "../emulated/recipe.ts";
 import { RECIPE, resembleRaspberryPiOs } from "./guestSystem.ts";
-import { PLAIN_INIT, plainInit, writePlainInitrd } from "./plainInitrd.ts";
+import { plainInit, writePlainInitrd } from "./plainInitrd.ts";
 
 const MIB = 2 ** 20;
 const BOOT = { startMib: 4, sizeMib: 128 };
 const ROOT = { startMib: BOOT.startMib + BOOT.sizeMib, sizeMib: 2048 };
 const INIT = plainInit("/dev/vda2");
 /** qemu runs no Raspberry Pi firmware, so the kernel gets this line in place of most of cmdline.txt. */
-const APPEND = `${PLAIN_INIT} root=/dev/vda2 rw console=ttyAMA0 loglevel=6`;
+const APPEND = "root=/dev/vda2 rw console=ttyAMA0 loglevel=6";
 const LARGE_DRIVERS = /\/kernel\/(sound|drivers\/(gpu|infiniband|media|net\/(ethernet|wireless)))$/;
 
 /** Returns the guest's files, and builds them first unless they are in the cache. */
 export async function guestDisk(store: PartStore): Promise<BootFiles> {
-  const recipe = JSON.stringify([RECIPE, INIT, BOOT, ROOT]);
+  const recipe = JSON.stringify([RECIPE, INIT, APPEND, BOOT, ROOT]);
   const folder = join(store.cache, `pi-os-${createHash("sha256").update(recipe).digest("hex").slice(0, 16)}`);
   if (!existsSync(folder)) {
     console.log(`building ${folder}`);

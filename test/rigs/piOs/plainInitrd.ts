@@ -3,9 +3,6 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { cpioArchive } from "../emulated/cpio.ts";
 import { type InitrdSource, writeInitrd } from "../emulated/initrd.ts";
 
-/** The kernel parameter that selects this initrd's init. */
-export const PLAIN_INIT = "rdinit=/plain-init";
-
 /** Returns the script that mounts `device` and starts its system. */
 export function plainInit(device: string): string {
   return `#!/bin/sh
@@ -24,7 +21,7 @@ exec switch_root /whole /sbin/init
 /** Writes the initrd to `path`, with `init` added to it. */
 export async function writePlainInitrd(source: InitrdSource, init: string, path: string): Promise<void> {
   await writeInitrd(source, path);
-  // The kernel unpacks one archive after another.
-  const added = cpioArchive([{ name: "plain-init", kind: "file", content: init }]);
+  // The kernel unpacks one archive after another. busybox's switch_root refuses an initrd without /init.
+  const added = cpioArchive([{ name: "init", kind: "file", content: init }]);
   writeFileSync(path, Buffer.concat([added, readFileSync(path)]));
 }

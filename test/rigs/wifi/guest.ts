@@ -8,7 +8,7 @@ import { runTool } from "../../../deploy/runTool.ts";
 import { CONSOLE_SHELL, ConsoleGuest } from "../emulated/consoleGuest.ts";
 import { modulesFor } from "../emulated/kernelModules.ts";
 import { diskOf, type Workbench } from "../emulated/packageRig.ts";
-import { PLAIN_INIT, plainInit, writePlainInitrd } from "../piOs/plainInitrd.ts";
+import { plainInit, writePlainInitrd } from "../piOs/plainInitrd.ts";
 import { WIFI_KERNEL } from "./guestParts.ts";
 
 /** The radios, and the ciphers that mac80211 loads on demand. */
@@ -93,10 +93,7 @@ export async function buildGuest(
   const machine = [
     ...["-M", "q35", "-cpu", "qemu64", "-m", "1024", ...(await diskOf(system, 1_024))],
     ...["-kernel", join(kernel, `boot/vmlinuz-${version}`), "-initrd", initrd, "-serial", "stdio"],
-    ...[
-      "-append",
-      `${PLAIN_INIT} console=ttyS0 quiet loglevel=1 panic=-1 mitigations=off net.ifnames=0 cryptomgr.notests`,
-    ],
+    ...["-append", "console=ttyS0 quiet loglevel=1 panic=-1 mitigations=off net.ifnames=0 cryptomgr.notests"],
   ];
   return (meterPort) =>
     new ConsoleGuest("qemu-system-x86_64", [...machine, "-serial", `tcp:127.0.0.1:${meterPort},nodelay=on`]);
