@@ -1,21 +1,20 @@
 /**
  * Stores undated samples in a file, together with what dates them in another process of the same boot.
  *
- * The samples of a long outage take tens of megabytes. V8's serialisation copies them only once, and later versions of
- * Node.js can read it.
+ * The samples of a long outage take tens of megabytes, so each batch is appended as a line. It is not flushed, because
+ * the samples are of no use after a power cut. Later versions of Node.js can read V8's serialisation.
  */
-import { readFile, rm } from "node:fs/promises";
+import { appendFile, open, readFile, rm } from "node:fs/promises";
 import { deserialize, serialize } from "node:v8";
 import { monotonicMs } from "../../base/timers.ts";
-import { replaceAtomically } from "../../files/durableFile.ts";
-import type { StoredSamples, UndatedSampleStore } from "../../ports/undatedSampleStore.ts";
+import type { LoadedSamples, StoredSamples, UndatedSampleStore } from "../../ports/undatedSampleStore.ts";
 import { wasSetInThisBoot } from "./clockEvidence.ts";
 import { BOOT_ID_FILE } from "./clockWatch.ts";
 
 /** An update restarts the agent too, so this must change whenever the content's meaning does. */
 const FORMAT = 1;
 
-type Content = {
+type Line = {
   readonly format: number;
   readonly bootId: string;
   readonly originMs: number;
@@ -26,19 +25,33 @@ type Content = {
 export function undatedSampleFile(path: string, bootIdFile = BOOT_ID_FILE): UndatedSampleStore {
   const bootId = () => readFile(bootIdFile, "utf8").catch(() => "");
   return {
-    load: async () => {
-      const content: Content | null = await readFile(path)
-        .then(deserialize)
-        .catch(() => null);
-      if (content?.format !== FORMAT || !wasSetInThisBoot(content.bootId, await bootId())) return null;
-      return { ...content.samples, shiftMs: content.originMs - originMs() };
+    load: async () => batchesIn(path, await bootId()).catch(() => []),
+    add: async (samples) => {
+      const line: Line = { format: FORMAT, bootId: await bootId(), originMs: originMs(), samples };
+      // The line break comes first, so that a line that a full disk has cut short does not damage the next one.
+      await appendFile(path, `\n${serialize(line).toString("base64")}`, { mode: 0o600 });
     },
-    keep: async (samples) => {
-      if (samples === null) return rm(path, { force: true });
-      const content: Content = { format: FORMAT, bootId: await bootId(), originMs: originMs(), samples };
-      await replaceAtomically(path, serialize(content));
-    },
+    clear: () => rm(path, { force: true }),
   };
+}
+
+async function batchesIn(path: string, bootId: string): Promise<readonly LoadedSamples[]> {
+  const file = await open(path);
+  const batches: LoadedSamples[] = [];
+  for await (const text of file.readLines()) {
+    const line = lineIn(text);
+    if (line?.format === FORMAT && wasSetInThisBoot(line.bootId, bootId))
+      batches.push({ ...line.samples, shiftMs: line.originMs - originMs() });
+  }
+  return batches;
+}
+
+function lineIn(text: string): Line | null {
+  try {
+    return deserialize(Buffer.from(text, "base64"));
+  } catch {
+    return null;
+  }
 }
 
 /** Returns the time at which this process's monotonic clock showed 0, on the one that all processes of a boot share. */

@@ -3,18 +3,19 @@
  *
  * @source docs/reference/clock.md, "Metering without a trusted clock"
  */
+import { Turns } from "../../base/turns.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { LoadedSamples, StoredSamples, UndatedSampleStore } from "../../ports/undatedSampleStore.ts";
 import type { MeteredMeter } from "./meterReader.ts";
 
-/** The samples of the previous run, and the place for those of this one. */
+/** The samples of earlier runs, and the place for those of this one. A failed change is only logged. */
 export type OwnStoredSamples = {
-  /** Returns the previous run's samples once, and after that null. */
-  readonly take: () => LoadedSamples | null;
-  /** Stores the samples, or deletes them if they are null. A failure is only logged. */
-  readonly keep: (samples: Omit<StoredSamples, "key"> | null) => Promise<void>;
+  /** Returns the batches of earlier runs once, and after that none. */
+  readonly take: () => readonly LoadedSamples[];
+  readonly add: (samples: Omit<StoredSamples, "key">) => Promise<void>;
+  readonly clear: () => Promise<void>;
 };
 
 /** The dependencies of {@link openStoredSamples}. */
@@ -40,12 +41,17 @@ export async function openStoredSamples(
     serial,
   ]);
   const key = () => JSON.stringify([self, sources, outbox.nextSequence()]);
-  const keep: OwnStoredSamples["keep"] = (samples) =>
-    store
-      .keep(samples && { ...samples, key: key() })
-      .catch((error: unknown) => logger.error("meter.samples-not-kept", error));
 
-  const usable = [await store.load()].filter((loaded) => loaded?.key === key());
-  if (usable.length === 0) await keep(null);
-  return { take: () => usable.pop() ?? null, keep };
+  const turns = new Turns();
+  const change = (act: () => Promise<void>) =>
+    turns.take(act).catch((error: unknown) => logger.error("meter.samples-not-kept", error));
+  const clear = () => change(() => store.clear());
+  const add: OwnStoredSamples["add"] = (samples) => {
+    const batch = { ...samples, key: key() };
+    return change(() => store.add(batch));
+  };
+
+  const usable = (await store.load()).filter((loaded) => loaded.key === key());
+  if (usable.length === 0) await clear();
+  return { take: () => usable.splice(0), add, clear };
 }

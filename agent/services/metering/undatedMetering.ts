@@ -44,8 +44,8 @@ export class UndatedMetering {
     this.#options = options;
     this.#modules = modules;
     this.#isHome = modules.meters.some(({ point }) => point === undefined);
-    const loaded = this.#isHome ? modules.storedSamples?.take() : null;
-    this.#period = loaded ? this.#newPeriod(loaded) : null;
+    const loaded = (this.#isHome && modules.storedSamples?.take()) || [];
+    this.#period = loaded.length > 0 ? this.#newPeriod(loaded) : null;
   }
 
   get hasSamples(): boolean {
@@ -67,20 +67,20 @@ export class UndatedMetering {
     this.#cancel();
   }
 
-  /** Stores the samples that have not been dated, if there are any. */
+  /** Stores the undated samples that were taken since the last call. */
   async store(): Promise<void> {
     if (this.#period === null) return;
     const { samples, isSignable } = this.#period;
-    await this.#modules.storedSamples?.keep({ firstSignable: isSignable.first, series: samples.stored() });
+    await this.#modules.storedSamples?.add({ firstSignable: isSignable.first, series: samples.nextBatch() });
   }
 
-  #newPeriod(loaded?: LoadedSamples): Period {
+  #newPeriod(loaded: readonly LoadedSamples[] = []): Period {
     const { genesis, signableIntervals } = this.#options;
     const samples = new UndatedSamples(this.#modules.meters, genesis.intervalMs, this.#modules.clock);
-    if (loaded !== undefined) samples.restore(loaded);
+    for (const batch of loaded) samples.restore(batch);
 
     // The neighbours will have closed these intervals by the time at which they are signed.
-    return { samples, isSignable: signableIntervals(loaded?.firstSignable) };
+    return { samples, isSignable: signableIntervals(loaded[0]?.firstSignable) };
   }
 
   async #meter(): Promise<void> {
@@ -90,7 +90,15 @@ export class UndatedMetering {
     const terms = this.#options.counters.terms(nextBoundary());
     if (clock.trust() === "unsynchronised") logger.warn("reading.withheld", { clock: clock.trust() });
 
+    // The samples are stored in each interval, so that a killed agent leaves a gap that is short enough to be traded.
+    const { intervalMs } = this.#options.genesis;
+    let storeAtMs = clock.monotonicMs() + intervalMs;
     while ((clock.trust() === "unsynchronised" || samples.areCountersDue()) && !this.#isStopped) {
+      if (clock.monotonicMs() >= storeAtMs) {
+        storeAtMs = clock.monotonicMs() + intervalMs;
+        this.store().catch(onFault);
+      }
+
       samples
         .take((metered, place, before) => reader.readOne(metered, place, before, terms, "undated"))
         .catch(onFault);
@@ -103,7 +111,7 @@ export class UndatedMetering {
     this.#period = null;
     this.#isDating = true;
     await this.#passDated(samples.boundaries(), isSignable);
-    await storedSamples?.keep(null);
+    await storedSamples?.clear();
     this.#isDating = false;
   }
 

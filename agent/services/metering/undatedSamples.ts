@@ -42,6 +42,8 @@ type Series = {
   readonly metered: MeteredMeter;
   readonly numbers: Float64Array;
   count: number;
+  /** How many of the samples are stored. */
+  stored: number;
   last?: ReadMeter;
   /** Set if the meter sends its counters only at the multiples of this time. */
   periodMs?: number | undefined;
@@ -66,29 +68,31 @@ export class UndatedSamples {
       metered,
       numbers: new Float64Array(MAX_SAMPLES * FIELDS),
       count: 0,
+      stored: 0,
       reason: "sample-off-boundary",
       isReading: false,
     }));
   }
 
-  /** Continues the samples of an earlier run with the same meters. Call this before {@link take}. */
+  /** Adds a batch of an earlier run with the same meters. Call this for each batch in order, before {@link take}. */
   restore({ series: stored, shiftMs }: LoadedSamples): void {
     for (const [place, series] of this.#series.entries()) {
       const { numbers = [], periodMs } = stored[place] ?? {};
-      series.numbers.set(numbers);
-      series.count = numbers.length / FIELDS;
+      series.numbers.set(numbers, series.count * FIELDS);
+      series.count += numbers.length / FIELDS;
       series.periodMs = periodMs;
-      for (let sample = 0; sample < series.count; sample++)
-        series.numbers[sample * FIELDS] = timeOf(series, sample) + shiftMs;
+      for (; series.stored < series.count; series.stored++)
+        series.numbers[series.stored * FIELDS] = timeOf(series, series.stored) + shiftMs;
     }
   }
 
-  /** Returns each meter's samples in the form in which they are stored. */
-  stored(): readonly StoredSeries[] {
-    return this.#series.map(({ numbers, count, periodMs }) => ({
-      numbers: numbers.subarray(0, count * FIELDS),
-      periodMs,
-    }));
+  /** Returns each meter's samples that are not stored yet, and counts them as stored. */
+  nextBatch(): readonly StoredSeries[] {
+    return this.#series.map((series) => {
+      const numbers = series.numbers.slice(series.stored * FIELDS, series.count * FIELDS);
+      series.stored = series.count;
+      return { numbers, periodMs: series.periodMs };
+    });
   }
 
   /** Reads each meter whose previous read has ended, so that a sleeping inverter delays no other meter. */

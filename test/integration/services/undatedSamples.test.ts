@@ -22,18 +22,12 @@ class Story {
   readonly clockAheadMs = { [HOME]: 0 };
   /** The serial number in the configuration of the home's consumption meter. */
   serial = `${HOME}-2`;
-  stored: StoredSamples | null = null;
-  writes = 0;
+  stored: readonly StoredSamples[] = [];
   #passed = 0;
   readonly #store: UndatedSampleStore = {
-    load: async () => this.stored && { ...this.stored, shiftMs: 0 },
-    keep: async (samples) => {
-      this.stored = samples && {
-        ...samples,
-        series: samples.series.map((one) => ({ ...one, numbers: one.numbers.slice() })),
-      };
-      if (samples !== null) this.writes += 1;
-    },
+    load: async () => this.stored.map((batch) => ({ ...batch, shiftMs: 0 })),
+    add: async (batch) => void Object.assign(this, { stored: [...this.stored, batch] }),
+    clear: async () => void Object.assign(this, { stored: [] }),
   };
   readonly street = new MemoryStreet({
     gateways: 4,
@@ -135,7 +129,7 @@ async function finalBalances(street: MemoryStreet): Promise<Record<string, bigin
 
 const test = suite("a restart of the agent while its clock is not trusted");
 
-test("costs no trade, and writes the samples once for each restart", async () => {
+test("costs no trade, and writes each sample once", async () => {
   const twin = await new Story().start();
   await twin.pass(12);
 
@@ -144,10 +138,25 @@ test("costs no trade, and writes the samples once for each restart", async () =>
   await story.pass(6);
   await story.restartAgent();
   await story.pass(6);
+  const times = story.stored.flatMap(({ series }) => [...series[0]!.numbers].filter((_, at) => at % 5 === 0));
+  // The second run has taken its first sample at the moment of the first run's last.
+  assert.equal([times.length > 10, new Set(times).size], [true, times.length - 1]);
   await story.restartAgent(() => story.endOutage(true));
 
   assert.equal(await story.end(), await twin.end());
-  assert.equal([story.writes, story.stored], [2, null]);
+  assert.equal(story.stored, []);
+});
+
+test("keeps the trades of all but the last interval if the agent is killed", async () => {
+  const story = await new Story().start();
+  await story.beginOutage();
+  await story.pass(12);
+
+  // A kill leaves what was stored before the stop.
+  const { stored } = story;
+  await story.restartAgent(() => Object.assign(story, { stored }).endOutage(true));
+  await story.end();
+  assert.is(story.lateMeasured(), 11);
 });
 
 test("does not use the samples if a meter was changed", async () => {
@@ -158,7 +167,7 @@ test("does not use the samples if a meter was changed", async () => {
     story.serial = "another";
     story.endOutage(true);
   });
-  assert.is(story.stored, null);
+  assert.equal(story.stored, []);
   await story.end();
   assert.is(story.lateMeasured(), 0);
 });

@@ -97,8 +97,8 @@ type Home = {
   } | null;
   /** The file of the counter series. */
   seriesFile?: Uint8Array;
-  /** The undated samples that the agent stored when it stopped. */
-  storedSamples?: Omit<StoredSamples, "key"> | null;
+  /** The undated samples that the agent has stored. */
+  storedSamples?: readonly Omit<StoredSamples, "key">[];
   /** The stored registers that the next start of the gateway uses. */
   baselineOf?: BaselineOf;
   /** The records that the next start of the gateway uses. */
@@ -185,8 +185,9 @@ export class MeteredStreet {
     this.switchOn(name, this.home(name).storedSamples);
   }
 
-  switchOn(name: string, stored?: Home["storedSamples"]): void {
+  switchOn(name: string, stored: NonNullable<Home["storedSamples"]> = []): void {
     const home = this.home(name);
+    home.storedSamples = stored;
     const trueClock = this.gatewayClock();
     const clock = { ...trueClock, nowMs: () => unixMs(trueClock.nowMs() + this.clockErrorMs) };
     const parts = { context: this.context, outbox: memoryOutbox(home.disk), heard: nothingHeard() };
@@ -212,8 +213,9 @@ export class MeteredStreet {
       counterSeries,
       ...(home.meterRecords && { meterRecords: home.meterRecords }),
       storedSamples: {
-        take: () => (stored ? { ...stored, key: "", shiftMs: 0 } : null),
-        keep: async (storedSamples: Home["storedSamples"]) => void Object.assign(home, { storedSamples }),
+        take: () => stored.map((batch) => ({ ...batch, key: "", shiftMs: 0 })),
+        add: async (batch) => void Object.assign(home, { storedSamples: [...home.storedSamples!, batch] }),
+        clear: async () => void Object.assign(home, { storedSamples: [] }),
       },
       baselineOf: home.baselineOf,
       frames: memoryFrames(),

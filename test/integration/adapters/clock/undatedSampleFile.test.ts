@@ -1,6 +1,6 @@
 /** The file of undated samples, between real processes. */
 import { execFile } from "node:child_process";
-import { readdir, writeFile } from "node:fs/promises";
+import { readdir, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { suite } from "uvu";
@@ -24,37 +24,45 @@ test("places the time 0 of another process between the start and the end of that
     const path = join(directory, "samples");
     const program = `
       const { undatedSampleFile } = await import(${JSON.stringify(ADAPTER)});
-      await undatedSampleFile(process.argv[1]).keep({ series: [{ numbers: Float64Array.of(0) }] });`;
+      await undatedSampleFile(process.argv[1]).add({ series: [{ numbers: Float64Array.of(0) }] });`;
     const startMs = monotonicMs();
     await promisify(execFile)(process.execPath, ["--input-type=module", "-e", program, path]);
     const endMs = monotonicMs();
 
-    const loaded = await undatedSampleFile(path).load();
+    const [loaded] = await undatedSampleFile(path).load();
     const atMs = loaded!.series[0]!.numbers[0]! + loaded!.shiftMs;
     assert.ok(startMs < atMs && atMs < endMs, `${atMs} is not between ${startMs} and ${endMs}`);
   }));
 
-test("gives nothing after a reboot, without a boot id, or if it is damaged, and can be deleted", () =>
+test("gives nothing after a reboot or without a boot id, skips a damaged batch, and can be deleted", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "samples");
     const bootIdFile = join(directory, "boot_id");
     const store = undatedSampleFile(path, bootIdFile);
-    await store.keep(SAMPLES);
-    assert.is(await store.load(), null);
+    assert.equal(await store.load(), []);
+    await store.add(SAMPLES);
+    assert.equal(await store.load(), []);
 
     await writeFile(bootIdFile, "11111111-2222-3333-4444-555555555555\n");
-    await store.keep(SAMPLES);
-    const { shiftMs: _shiftMs, ...loaded } = (await store.load())!;
+    await store.add(SAMPLES);
+    const { shiftMs: _shiftMs, ...loaded } = (await store.load())[0]!;
     assert.equal(
       { ...loaded, series: loaded.series.map(({ numbers, periodMs }) => [numbers.join(), periodMs]) },
       { ...SAMPLES, series: [["1.5,NaN,1099511627776", 900_000]] },
     );
 
+    await store.add({ ...SAMPLES, key: "cut short" });
+    await truncate(path, (await stat(path)).size - 21);
+    await store.add({ ...SAMPLES, key: "last" });
+    assert.equal(
+      (await store.load()).map(({ key }) => key),
+      ["key", "last"],
+    );
+    assert.is((await stat(path)).mode & 0o777, 0o600);
+
     await writeFile(bootIdFile, "99999999-2222-3333-4444-555555555555\n");
-    assert.is(await store.load(), null);
-    await writeFile(path, "damaged");
-    assert.is(await store.load(), null);
-    await store.keep(null);
+    assert.equal(await store.load(), []);
+    await store.clear();
     assert.equal(await readdir(directory), ["boot_id"]);
   }));
 
