@@ -249,6 +249,41 @@ test("a home pays nothing for its own energy while its inverter is unread, and a
   }, plan);
 });
 
+test("short times of an unread inverter add up, for the home and for the neighbour that sold to it", () => {
+  // The first home uses 500 Wh in each hour. For eight hours a day, its roof gives 200 Wh and the neighbour's 4 kWh.
+  const first = hourAt("2026-06-01");
+  const isSunny = (hour: number) => hour % 24 > 7 && hour % 24 < 16;
+  const flowsAt = (hour: number) => [
+    [isSunny(hour) ? 200 : 0, 500],
+    [isSunny(hour) ? 4_000 : 0, 0],
+  ];
+  const planted = ["dep1", "dep2", "dep3", "dep4", "dep5", "dep6"].flatMap((name, home) =>
+    Array.from({ length: 10 * 24 }, (_, hour) => [`${name} ${first + hour}`, flowsAt(hour)[home] ?? [0, 0]]),
+  );
+  // Each time has 1.6 kWh, which is worth far less than the threshold.
+  const unread = [2, 3, 4, 5, 6, 7, 8, 9].map((day) => ({
+    name: "dep1",
+    from: `2026-06-0${day} 06:00`,
+    to: `2026-06-0${day} 18:00`,
+  }));
+  const plan = { from: "2026-06-01", until: "2026-06-11", planted: Object.fromEntries(planted), unread };
+
+  return withTreasurer(async ({ ok }) => {
+    const view: BillsView = JSON.parse(
+      await ok("bill --all --from 2026-06-01 --to 2026-06-11 --draft --json"),
+    );
+    assert.equal(
+      (view.doubts ?? []).map(({ account, cause, isSale = false, wh }) => [account, cause, isSale, wh]),
+      [
+        // On the last day, no week shows these hours any more. Each of the twelve gets 133 Wh, and eight have trades.
+        ["0001", "own-use", false, 7 * 1_600 + 12 * 133],
+        ["0001", "own-use", true, 7 * 1_600 + 12 * 133],
+        ["0002", "neighbour-meter", true, 7 * 1_600 + 8 * 133],
+      ],
+    );
+  }, plan);
+});
+
 test("a neighbour's sales to a home whose inverter is unread end as if it had been read", async () => {
   // The first home uses 3 kWh in each hour. For eight hours a day, its roof gives 1 or 2 kWh and the neighbour's 4 kWh.
   const first = hourAt("2026-06-01");

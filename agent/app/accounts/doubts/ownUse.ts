@@ -24,21 +24,25 @@ import {
   type LedgerSearch,
   meterNames,
   type Owner,
+  partAt,
   supplierCharge,
   unstatedTimes,
 } from "./ledgerSearch.ts";
 import { isMiscounted } from "./miscountedEnergy.ts";
 import { findNeighbourTrades, type WrongCounter } from "./neighbourTrades.ts";
 import { byEarlierAmounts } from "./proposedEnergy.ts";
-import { usualGeneration } from "./usualEnergy.ts";
+import { type UsualGeneration, usualGeneration } from "./usualEnergy.ts";
 
 const CAUSE = "own-use";
 const PURCHASES: readonly LineKind[] = ["bought", "supplier-bought", "imbalance"];
 const WH_PER_KWH = 1_000n;
 
-/** An inverter that sleeps at night misses only its last and first minutes, which stay below both of these limits. */
-const SLEEP_WH = 3_000n;
-const SLEEP_MEAN_W = 250;
+/**
+ * An inverter that sleeps at night misses only its last and first minutes. A month of nights within both limits stays
+ * below the threshold for small amounts, so their blocks need not be read.
+ */
+const SLEEP_WH = 100n;
+const SLEEP_MEAN_W = 25;
 
 /** Energy that was generated at unknown times within a span. */
 export type UnreadGeneration = Span & {
@@ -54,6 +58,9 @@ type LateReading = Span & { readonly booked: number };
 /** Energy in one interval, and what the bills charge for it. */
 type Charged = { readonly wh: bigint; readonly amount: bigint };
 type ByInterval = Map<number, Charged>;
+
+/** An unread time whose own use is estimated. The ledger has all of its purchases by the interval `until`. */
+type Estimate = Span & Readonly<Record<"purchases" | "generated", ByInterval>> & { readonly until: number };
 
 /** Returns the generation of a late entry if a generator was unread before the entry's last interval or its gap. */
 export function unreadGenerationOf(
@@ -78,7 +85,13 @@ export async function findOwnUse(
   lates: readonly LateReading[],
 ): Promise<void> {
   const unread = generations.filter((one) => !isSleep(search, one));
+  const usual = await usualGeneration(
+    search,
+    owner,
+    unread.filter((one) => !isBrief(search, one)),
+  );
   const names = meterNames(owner);
+  const estimates: Estimate[] = [];
 
   // Several generators can be unread at the same time, and together they replace each purchase only once.
   for (const whole of merged(unread)) {
@@ -91,7 +104,8 @@ export async function findOwnUse(
     const generatedWh = totalOf(own, ({ wh }) => wh);
 
     // The doubt about a wrong counter changes the same purchases or the same generation.
-    const generated = isMiscounted(search, owner, whole) ? null : await spread(search, owner, own);
+    const generated = isMiscounted(search, owner, whole) ? null : spread(search, own, usual);
+    if (generated !== null) estimates.push({ ...whole, until, purchases, generated });
 
     for (const { part, meter, ...open } of await unstatedTimes(search, owner, CAUSE, whole, names))
       for (const { time, figures } of await byEarlierAmounts(search, part, open)) {
@@ -105,17 +119,36 @@ export async function findOwnUse(
         for (const one of boughtWh > 0n ? found : [])
           addFinding(search.findings, part, { ...time, ...one, cause: CAUSE, times: [{ ...time, meter }] });
       }
+  }
 
-    // The neighbours have sold a part of what the home takes back, which is nothing if the amount is small. The home's
-    // bill may be issued already, so any bill of the run gives the currency.
-    const [{ part } = {}] = search.scopes;
-    if (generated === null || part === undefined) continue;
-    const [{ stake = 0n } = {}] = reversals(search, part, [...purchases], generated);
-    if (isSmall(part.settings, stake)) continue;
+  await findSellersGains(search, owner, estimates);
+}
 
-    const wrong = { countersAt: (at: number) => [realPurchase(purchases.get(at), generated.get(at))], until };
-    const reported = { names, isCertain: true, isExport: false };
-    await findNeighbourTrades(search, owner, [whole], async () => wrong, reported);
+/** The neighbours have sold a part of what the home takes back, which is nothing if the sum of its bill is small. */
+async function findSellersGains(search: LedgerSearch, owner: Owner, all: readonly Estimate[]): Promise<void> {
+  // The home's bill may be issued already. Another bill of the same time then gives the period and the currency.
+  const { scopes } = search;
+  const byBill = Map.groupBy(
+    all,
+    ({ to }) =>
+      partAt(search, owner, to - 1, to - 1) ??
+      (scopes.find((one) => isWithin(one, to - 1)) ?? scopes[0])?.part,
+  );
+  const reported = { names: meterNames(owner), isCertain: true, isExport: false };
+
+  for (const [part, estimates] of byBill) {
+    if (part === undefined) continue;
+    const stakeOf = ({ purchases, generated }: Estimate) =>
+      reversals(search, part, [...purchases], generated)[0]?.stake ?? 0n;
+    if (isSmall(part.settings, totalOf(estimates, stakeOf))) continue;
+
+    for (const { from, to, until, purchases, generated } of estimates) {
+      const wrong = {
+        countersAt: (at: number) => [realPurchase(purchases.get(at), generated.get(at))],
+        until,
+      };
+      await findNeighbourTrades(search, owner, [{ from, to }], async () => wrong, reported);
+    }
   }
 }
 
@@ -138,7 +171,12 @@ function finalPrice({ final }: FinalBlock, member: MemberId, time: Span): bigint
 }
 
 function isSleep({ source }: LedgerSearch, { from, to, wh }: UnreadGeneration): boolean {
-  return wh < SLEEP_WH && wh < (SLEEP_MEAN_W * (to - from) * source.genesis.intervalMs) / HOUR_MS;
+  return wh <= SLEEP_WH && wh < (SLEEP_MEAN_W * (to - from) * source.genesis.intervalMs) / HOUR_MS;
+}
+
+/** The generation of such a time is divided evenly. */
+function isBrief({ source }: LedgerSearch, { from, to }: Span): boolean {
+  return (to - from) * source.genesis.intervalMs <= HOUR_MS;
 }
 
 /** Returns an owner's purchases after the final settlement. A home's own supplier has not charged its own use. */
@@ -158,22 +196,23 @@ async function purchasesIn(
   return purchases;
 }
 
-/** Divides generation among its intervals like that of the week before. Returns null if that week shows none. */
-async function spread(
+/**
+ * Divides generation among its intervals like that of the week before. If that week shows none, it is divided evenly
+ * within a day, and the result is null for a longer time.
+ */
+function spread(
   search: LedgerSearch,
-  owner: Owner,
   generations: readonly UnreadGeneration[],
-): Promise<ByInterval | null> {
+  usual: UsualGeneration,
+): ByInterval | null {
   const generated: ByInterval = new Map();
   for (const { from, to, wh, nettedFrom = to, price } of generations) {
-    const lengthMs = (to - from) * search.source.genesis.intervalMs;
-    const usualAt = lengthMs > HOUR_MS ? await usualGeneration(search, owner, { from, to }) : () => 1n;
     const intervals = Array.from({ length: to - from }, (_, at) => from + at);
+    const isEven = isBrief(search, { from, to }) || intervals.every((at) => usual(at, from) === 0n);
+    if (isEven && (nettedFrom - from) * search.source.genesis.intervalMs >= DAY_MS) return null;
+
+    const usualAt = (at: number) => (isEven ? 1n : usual(at, from));
     const usualWh = totalOf(intervals, usualAt);
-
-    // Hours in which the generator is never read are its nightly sleep.
-    if (usualWh === 0n && (nettedFrom - from) * search.source.genesis.intervalMs >= DAY_MS) return null;
-
     for (const at of intervals.filter((one) => one < nettedFrom && usualAt(one) > 0n)) {
       const share = (wh * usualAt(at)) / usualWh;
       const amount =

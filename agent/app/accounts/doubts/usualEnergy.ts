@@ -63,46 +63,53 @@ export async function runsAtSameHours(
   span: Span,
 ): Promise<readonly Run[]> {
   const runs: Run[] = [];
-  for await (const { block, time } of blocksAtSameHours(search, span))
+  for await (const { block, time } of blocksAtSameHours(search, [span]))
     for (const { member, run } of runsIn(block))
       if (keys.has(member) && run.from < time.to && time.from < run.to) runs.push(run);
   return runs;
 }
 
-/** Returns an owner's mean generation at the time of day of each interval of a span, in the week before it. */
+/** Returns the mean generation at an interval's time of day, in the week before the span that begins at `from`. */
+export type UsualGeneration = (interval: number, from: number) => bigint;
+
+/** Reads an owner's generation in the weeks before some spans. A block that several of them need is read once. */
 export async function usualGeneration(
   search: LedgerSearch,
   { keys }: Owner,
-  span: Span,
-): Promise<(interval: number) => bigint> {
+  spans: readonly Span[],
+): Promise<UsualGeneration> {
   const day = intervalsInDay(search.source.genesis.intervalMs);
-  const sums = new Map<number, { readonly wh: bigint; readonly days: bigint }>();
+  const generated = new Map<number, bigint>();
 
-  for await (const { block, time } of blocksAtSameHours(search, span)) {
+  for await (const { block, time } of blocksAtSameHours(search, spans)) {
     const { late, intervals } = block.body;
     const signed = [...late.map((one) => one.signed), ...intervals.flatMap(({ readings }) => readings)];
     for (const { member, interval, content } of signed.map(({ reading }) => reading)) {
       if (!keys.has(member) || !isWithin(time, interval) || content.kind !== "measured") continue;
       // The energy of an unread generator belongs to other intervals.
       if (content.meters.some(({ resolutionMilliWh }) => resolutionMilliWh === NOT_READ)) continue;
-
-      const { wh = 0n, days = 0n } = sums.get(interval % day) ?? {};
-      sums.set(interval % day, { wh: wh + content.generated, days: days + 1n });
+      generated.set(interval, content.generated);
     }
   }
 
-  return (interval) => {
-    const { wh = 0n, days = 1n } = sums.get(interval % day) ?? {};
-    return wh / days;
+  return (interval, from) => {
+    const known = weekBefore(from + ((interval - from) % day), day).flatMap((at) => generated.get(at) ?? []);
+    return known.length === 0 ? 0n : totalOf(known, (wh) => wh) / BigInt(known.length);
   };
 }
 
-/** Yields the blocks of the same hours in the week before a span, as far as this gateway has them. */
-async function* blocksAtSameHours(search: LedgerSearch, { from, to }: Span) {
+/** Lists the intervals at the same time of day in the week before one. A day has `day` intervals. */
+function weekBefore(interval: number, day: number): readonly number[] {
+  return Array.from({ length: USUAL_DAYS }, (_, at) => interval - (at + 1) * day);
+}
+
+/** Yields the blocks of the same hours in the week before each span, as far as this gateway has them. */
+async function* blocksAtSameHours(search: LedgerSearch, spans: readonly Span[]) {
   const { base, head } = search.ledger;
   const day = intervalsInDay(search.source.genesis.intervalMs);
-  const starts = Array.from({ length: USUAL_DAYS }, (_, at) => from - (at + 1) * day);
-  const hours = starts.map((start) => ({ from: start, to: start + Math.min(to - from, day) }));
+  const hours = spans.flatMap(({ from, to }) =>
+    weekBefore(from, day).map((start) => ({ from: start, to: start + Math.min(to - from, day) })),
+  );
 
   // The block after a time can have its late readings.
   for (const time of overlapsOf(hours, [{ from: base.nextInterval, to: head.nextInterval }]))
