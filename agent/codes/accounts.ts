@@ -15,7 +15,7 @@ export const ACCOUNTS = {
   BANK_PLAN_CHANGED: { exit: 75, what: "the file, the answers or the accounts have changed since the preview, so nothing was recorded", next: "preview the import again" },
   BILL_CURRENCY: { exit: 78, what: "the currency has changed, and the bill settings do not say when or at which rate", next: "under `changes` in bill.yaml, add the first day of the new currency as `from`, with `formerCurrency` and `exchangeRate`" },
   BILL_FILE_LOST: { exit: 66, what: "the file of an issued bill is missing or has been modified", next: "copy the .json file that was written with the bill to that path in the data directory, or replace the bill with `edso bill --correct`" },
-  BILL_LAST_UNKNOWN: { exit: 65, what: "these accounts were restored, recovered or taken over, and may lack the newest bills", next: "run `edso bill` once with `--last-bill NUMBER`, which is the number of the last bill that was issued, or 0" },
+  BILL_LAST_UNKNOWN: { exit: 65, what: "these accounts were restored, recovered or taken over, and may lack the newest bills", next: "run `edso bill` once with `--last-bill NUMBER`, which is the number of the last bill that was issued, or 0 if there is none" },
   BILL_NOT_SETTLED: { exit: 65, what: "the end of this period is not settled in the ledger", next: "choose a different --to, or wait until the period is settled" },
   BILL_NUMBER: { what: "the bill number is out of sequence, or the bill corrects one that was never issued", next: "run `edso bill` again after the next block" },
   BILLS_WAIT: { exit: 75, what: "some bills were not issued, because they wait for a decision about a doubt", next: "decide the doubts with `edso books decide`, and run the same command again" },

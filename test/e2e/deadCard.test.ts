@@ -154,7 +154,7 @@ async function issueBills(tab: Tab, { url }: WizardHome, month: string, lastBill
   // The runner ends a file that stays silent, and each reading of the 90 days takes long on a busy machine.
   console.log(`the bills of ${month} are reviewed`);
   if (lastBill !== undefined) {
-    await tab.does(["Number of the last bill", lastBill], "Save");
+    await tab.does(["Number of the last bill", lastBill], "Check the number", "Save");
     await tab.sees("The number is saved.");
     await tab.press("Issue ");
   }

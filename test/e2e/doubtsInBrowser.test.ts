@@ -41,10 +41,14 @@ test("restored accounts issue the other bills while two wait, and each doubt is 
     await shows(tab, "counted about 10 times the true energy. Proposal: credit");
     await does(tab, "Issue 4 bills");
     await tab.sees("may lack the newest bills");
-    await tab.does(["Number of the last bill", "nine"], "Save");
+    await tab.does(["Number of the last bill", "nine"], "Check the number");
     await tab.sees("Enter the number as it is printed on the bill");
     assert.equal(await pageFlaws(tab), []);
-    await tab.does(["Number of the last bill", "9"], "Save");
+    await tab.does(["Number of the last bill", "90"], "Check the number");
+    await tab.sees("The next bill gets the number 91.");
+    await tab.does(["Number of the last bill", "8"], "Check the number", "Save");
+    await tab.sees("The number is saved.");
+    await tab.does(["Number of the last bill", "9"], "Check the number", "Save");
     await tab.sees("The number is saved.");
     await tab.press("Issue 4 bills");
     await tab.sees("You have issued 4 bills.");

@@ -161,7 +161,7 @@ export function cancellationNotes(bills: BillsPlan["bills"]): readonly string[] 
 function unbilledNote({ from, to }: NonNullable<BillsPreview["unbilledBefore"]>, isStreet: boolean): string {
   const note = `this gateway has no bills for the time just before this period; unless that time is already billed, bill it first with --from ${from} --to ${to.replace(" ", "T")}`;
   return isStreet
-    ? `${note}; if edso has issued bills for it, first restore accounts/bills, or their numbers will be used again`
+    ? `${note}; if edso has issued bills for it, first restore accounts/bills, unless you have named the last one with --last-bill`
     : note;
 }
 

@@ -1,30 +1,34 @@
 /** The option `--last-bill`, which keeps a site or a street from using the numbers of lost bills again. */
 
-import { noteLastIssuedBill } from "../../app/accounts/bills/noteLastIssuedBill.ts";
+import { planLastBill } from "../../app/accounts/bills/planLastBill.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withSession } from "./accountsSession.ts";
-import { type AccountsFlags, confirm } from "./session.ts";
+import { type AccountsFlags, confirm, printLines } from "./session.ts";
 
-/** Changes the accounts, so a command must read them afterwards. `typed` is a printed or stored number. */
+/** Changes the accounts, so a command must read them afterwards. `typed` is a printed number, or 0. */
 export async function continueAfterBill(
   typed: string,
   flags: AccountsFlags,
   dependencies: CliDependencies,
 ): Promise<void> {
-  const confirmSkip = (count: number) =>
-    confirm(
-      { flags, dependencies },
-      `These accounts seem to lack no bill. Leave ${count} more of the numbers unused?`,
-    );
-
   try {
-    await withSession(flags, dependencies, ({ accounting }) =>
-      noteLastIssuedBill(accounting, typed, confirmSkip),
-    );
+    await withSession(flags, dependencies, async (session) => {
+      const { preview, commit } = await planLastBill(session.accounting, typed);
+      if (session.accounting.kind === "street") {
+        const unused =
+          preview.unused > 0 ? ` This leaves ${preview.unused} of the numbers unused for good.` : "";
+        printLines(session, [`The next bill gets the number ${preview.next}.${unused}`]);
+        await confirm(session, "Is that higher than the number of every bill that was issued?");
+      }
+      await commit();
+    });
   } catch (error) {
     if (!(error instanceof EntryError)) throw error;
-    throw usageError(`${error.detail.why}`, "give the number as it is printed on the bill, or 0");
+    throw usageError(
+      `${error.detail.why}`,
+      "give the number as it is printed on the bill, or 0 if there is none",
+    );
   }
 }

@@ -8,6 +8,7 @@ import { existsSync } from "node:fs";
 import { readdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod";
+import { makeDirectoryDurably, renameDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
 import { BILL_FILE_NAME } from "../policy/billFileName.ts";
 import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
@@ -18,7 +19,7 @@ export const REVISIONS_FILE = `${ACCOUNTS_DIRECTORY}/revisions.json`;
 export const UNRECONCILED_FILE = `${ACCOUNTS_DIRECTORY}/unreconciled`;
 /** The GridAdmin's signature for the gateway that writes these accounts. */
 export const CONFIRMATION_FILE = `${ACCOUNTS_DIRECTORY}/confirmation`;
-/** Holds the number of SEPA files that a handover brought, if the former treasurer may have had more. */
+/** Holds the number of SEPA files that a handover or a restore brought, if there may have been more. */
 export const UNCHECKED_HANDOVER_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-handover`;
 /** Holds the number of SEPA files that came from an unconfirmed treasurer, and so vouch for no IBAN. */
 export const UNCHECKED_IBANS_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-ibans`;
@@ -76,6 +77,13 @@ export async function listAccountsFiles(dataDirectory: string): Promise<readonly
 /** Returns true if a street's accounts come from a backup, and were neither written nor taken over since. */
 export function isRestored(dataDirectory: string): boolean {
   return existsSync(join(dataDirectory, RESTORED_FILE));
+}
+
+/** Moves the note of a restore into a street's accounts, where it also reaches any later treasurer. */
+export async function passOnRestore(dataDirectory: string): Promise<void> {
+  if (!isRestored(dataDirectory)) return;
+  await makeDirectoryDurably(join(dataDirectory, ACCOUNTS_DIRECTORY));
+  await renameDurably(join(dataDirectory, RESTORED_FILE), join(dataDirectory, UNCHECKED_HANDOVER_FILE));
 }
 
 export function forgetRestore(dataDirectory: string): Promise<void> {

@@ -90,15 +90,15 @@ export function addIssuedBills(change: AccountsChange, chainId: Hash, issued: re
   }
 }
 
-/** Records that the next numbers, `first` to `lostUpTo`, were used for bills that are lost. */
+/** Records that the next numbers, `first` to `lostUpTo`, were used for lost bills. Returns false if `first` is taken. */
 export async function skipBillNumbers(
   dataDirectory: string,
   chainId: Hash,
   first: number,
   lostUpTo: number,
-): Promise<void> {
+): Promise<boolean> {
   await makeDirectoryDurably(join(dataDirectory, DIRECTORY));
-  await createDurably(pathOf(dataDirectory, first), `${JSON.stringify({ chainId, lostUpTo })}\n`);
+  return createDurably(pathOf(dataDirectory, first), `${JSON.stringify({ chainId, lostUpTo })}\n`);
 }
 
 /** Lists the first bill of each list, in order. The folder also has a file for each bill, whose names are not kept. */

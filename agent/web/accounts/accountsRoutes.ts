@@ -6,9 +6,9 @@
 
 import { type Context, Hono } from "hono";
 import * as z from "zod";
-import type { NamedFile } from "../../app/accounts/accounting.ts";
+import type { Accounting, NamedFile } from "../../app/accounts/accounting.ts";
 import { recentDifferences } from "../../app/accounts/bills/differenceTexts.ts";
-import { noteLastIssuedBill } from "../../app/accounts/bills/noteLastIssuedBill.ts";
+import { planLastBill } from "../../app/accounts/bills/planLastBill.ts";
 import { listBankRows } from "../../app/accounts/books/listBankRows.ts";
 import { accountItemsViews } from "../../app/accounts/books/readBooks.ts";
 import { reviewBooks } from "../../app/accounts/books/reviewBooks.ts";
@@ -33,7 +33,7 @@ import {
   rowsRequest,
 } from "./accountsRequests.ts";
 import { accountsState, assertTreasurer, existingAccount } from "./accountsState.ts";
-import type { AccountsState, Download, Review } from "./accountsViews.ts";
+import type { AccountsState, Download, LastBillAnswer, Review } from "./accountsViews.ts";
 import { Changes } from "./changes.ts";
 import { prepareDownload } from "./downloads.ts";
 import { inPercent, Jobs, type Report } from "./jobs.ts";
@@ -105,11 +105,19 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
   serve("/sepa-cancel", batchRequest, ({ id }, report) =>
     read(report, async (open) => void (await cancelSepaFile(open, id))),
   );
-  serve("/last-bill", lastBillRequest, ({ lastBill }, report) =>
-    read(report, (open) => noteLastIssuedBill(open, lastBill)),
-  );
+  serve("/last-bill", lastBillRequest, (asked, report) => read(report, (open) => nameLastBill(open, asked)));
   serve("/mail-test", mailTestRequest, ({ to }, report) => testMail(host, report, to));
   serveCommit(app, jobs, changes);
+}
+
+async function nameLastBill(
+  accounting: Accounting,
+  { lastBill, next }: z.infer<typeof lastBillRequest>,
+): Promise<LastBillAnswer> {
+  const { preview, commit } = await planLastBill(accounting, lastBill);
+  const isConfirmed = preview.next === next;
+  if (isConfirmed) await commit();
+  return { ...preview, isSaved: isConfirmed };
 }
 
 /** Returns the host for the jobs that only the treasurer may run. Any write would make a gateway the first treasurer's. */

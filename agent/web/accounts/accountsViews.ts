@@ -12,6 +12,7 @@ import type {
   PaymentPreview,
   SepaPreview,
 } from "../../app/accounts/accountingViews.ts";
+import type { LastBillPreview } from "../../app/accounts/bills/planLastBill.ts";
 import type { DecisionPreview } from "../../app/accounts/doubts/planDecision.ts";
 import type { MailServerView } from "../../app/accounts/mail/mailServer.ts";
 import type { MailPlan } from "../../app/accounts/mail/planMail.ts";
@@ -138,3 +139,5 @@ export type Review<Preview = unknown> = {
 
 /** A file that is ready at `files/` followed by the id of its job. */
 export type Download = { readonly name: string; readonly warnings: readonly string[] };
+
+export type LastBillAnswer = LastBillPreview & { readonly isSaved: boolean };

@@ -1,6 +1,6 @@
 /** Passes the number of a restored site's last bill to its accounts. */
 
-import { noteLastIssuedBill } from "../../app/accounts/bills/noteLastIssuedBill.ts";
+import { planLastBill } from "../../app/accounts/bills/planLastBill.ts";
 import { AccountingTurns } from "../accounts/accountingTurns.ts";
 import type { PageParts } from "../pageParts.ts";
 import { SiteQueries } from "../site/siteQueries.ts";
@@ -10,6 +10,6 @@ export function noteLastBill({ modules }: PageParts, typed: string): Promise<voi
   const turns = new AccountingTurns(modules, new SiteQueries(modules.site, modules.dataDirectory));
   return turns.take(
     () => {},
-    (accounting) => noteLastIssuedBill(accounting, typed),
+    async (accounting) => (await planLastBill(accounting, typed)).commit(),
   );
 }

@@ -33,7 +33,7 @@ export const restoreRequest = z.strictObject({
 });
 export type RestoreRequest = z.infer<typeof restoreRequest>;
 
-/** `lastBill` is the printed or stored number of a site's last issued bill. */
+/** `lastBill` is the printed number of a site's last issued bill. */
 export const aloneRequest = z.strictObject({ lastBill: z.string().min(1).max(32).optional() });
 
 const keyFileRequest = admitRequest.pick({ sealedKey: true, passphrase: true });

@@ -172,6 +172,10 @@ test("a small backup restores the bills and SEPA files, so that neither is repea
     assert.is((await json(desk.debitsLine())).batch, null);
     assert.match((await run(desk.billLine(31).split(" "))).error, "BILL_LAST_UNKNOWN");
     assert.is(((await json(`${desk.billLine(31)} --last-bill 6`)) as BillsView).bills[0]?.bill.number, 7);
+
+    // The former card may also have created a SEPA file that nobody else has seen.
+    const debits = await run(desk.debitsLine().split(" "));
+    assert.match(`${debits.out}${debits.error}`, "do not upload orders that the bank already has");
   }));
 
 test("a backup and a handover keep a decision about a doubt and the day of a move", () =>
@@ -320,6 +324,15 @@ test("a handover between two running gateways asks for no number, even if the ne
     const unconfirmed = `${second.billLine(31).replace(" --yes", "")} --last-bill 600`;
     assert.is((await second.run(unconfirmed, { answers: ["n"] })).code, "BOOKS_UNCONFIRMED");
     assert.equal(await second.bill(31), SECOND_BILLS);
+
+    assert.match((await second.run(`${second.billLine(31)} --last-bill 012`)).error, "as it is printed");
+    const overtake = async () => void (await second.ok(`${second.billLine(31)} --last-bill 15`));
+    const overtaken = await second.run(unconfirmed.replace(" --json", ""), {
+      answers: ["y"],
+      onQuestion: overtake,
+    });
+    assert.match(overtaken.out, "The next bill gets the number 601. This leaves 588 of the numbers unused");
+    assert.is(overtaken.code, "BILL_NUMBER_TAKEN");
 
     await second.ok(`${second.billLine(31)} --last-bill 20`);
     assert.is((await readIssuedBills(second.data, null)).length, 20);

@@ -153,7 +153,10 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
     const early = await manager.job("commit", manager.signed(bills(MARCH, APRIL), unnumbered.digest));
     assert.is(early.code, "BILL_LAST_UNKNOWN");
     assert.is((await manager.job("last-bill", { lastBill: "six" })).code, "ENTRY_INVALID");
-    assert.is((await manager.job("last-bill", { lastBill: "6" })).code, undefined);
+    const mistyped = await manager.job("last-bill", { lastBill: "60" });
+    assert.equal([mistyped.next, mistyped.unused, mistyped.isSaved], ["61", 54, false]);
+    assert.is((await manager.job("last-bill", { lastBill: "6", next: "61" })).isSaved, false);
+    assert.is((await manager.job("last-bill", { lastBill: "6", next: "7" })).isSaved, true);
     const march: Bills = (await manager.make(bills(MARCH, APRIL))).bills;
     assert.equal(
       [...february, ...march].map(({ number }) => number),

@@ -36,10 +36,8 @@ import { sepaXml } from "./sepaXml.ts";
 const MAX_COUNT_BYTES = 16;
 /** An IBAN is marked in an account's first order if it was entered within two monthly runs. */
 const RECENT_MS = 60 * DAY_MS;
-const afterRestore = () =>
-  msg`these accounts come from a backup, and lack any SEPA file that was created after it`;
-const afterHandover = () =>
-  msg`these accounts were taken over, and may lack the former treasurer's last SEPA files, bank details and adjustments`;
+const mayLackFiles = () =>
+  msg`these accounts were restored or taken over, and may lack the last SEPA files, bank details and adjustments`;
 const checkBank = () =>
   msg`import the bank statement and look at the pending orders in your online banking, and do not upload orders that the bank already has`;
 
@@ -77,12 +75,7 @@ export async function planSepaFile(
   const mayRepeat = planned.batch !== null && mayRepeatLostOrders(accounting, planned.batch, batches);
   const preview = {
     ...planned,
-    warnings: [
-      ...(mayRepeat
-        ? [`${accounting.kind === "street" ? afterHandover() : afterRestore()}; ${checkBank()}`]
-        : []),
-      ...planned.warnings,
-    ],
+    warnings: [...(mayRepeat ? [`${mayLackFiles()}; ${checkBank()}`] : []), ...planned.warnings],
     payee: payeeOf(planned.batch, batches),
     changedIbans: await changedIbans(accounting, planned.batch, records),
   };
@@ -160,18 +153,16 @@ async function changedIbans(
   });
 }
 
-/**
- * Returns true for the first file of its kind since an unchecked handover in a street, or since a restore elsewhere.
- * A street's ledger shows whether restored accounts are current, but a site's ledger is as old as the backup.
- */
+/** Returns true for the first file of its kind since a restore, or since a handover that may have lacked changes. */
 function mayRepeatLostOrders(
-  { kind, dataDirectory }: Accounting,
+  { dataDirectory }: Accounting,
   batch: SepaBatch,
   batches: readonly BatchSummary[],
 ): boolean {
-  const path = join(dataDirectory, kind === "street" ? UNCHECKED_HANDOVER_FILE : RESTORED_FILE);
-  const restored = storedCount(path);
-  return restored !== null && !batches.some((one) => one.kind === batch.kind && one.number > restored);
+  return [RESTORED_FILE, UNCHECKED_HANDOVER_FILE].some((name) => {
+    const known = storedCount(join(dataDirectory, name));
+    return known !== null && !batches.some((one) => one.kind === batch.kind && one.number > known);
+  });
 }
 
 /**

@@ -13,9 +13,9 @@ import { join } from "node:path";
 import type { TreasurerView } from "../../../api/treasurer.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import {
-  forgetRestore,
   hasKnownRevisions,
   isRestored,
+  passOnRestore,
   REVISIONS_FILE,
   UNRECONCILED_FILE,
 } from "../../../config/stored/accountsFiles.ts";
@@ -74,11 +74,11 @@ export async function asTreasurer<Result>(
     throw error;
   });
 
-  // Not even a current ledger knows the bills that the former SD card issued while it was cut off. The note changes
-  // the accounts, so it would have made the write outdated if it had come first.
+  // Not even a current ledger knows the bills and SEPA files of a former SD card that was cut off. The notes change
+  // the accounts, so they would have made the write outdated if they had come first.
   if (isRestored(dataDirectory)) {
     await noteLastBillUnknown(dataDirectory);
-    await forgetRestore(dataDirectory);
+    await passOnRestore(dataDirectory);
   }
 
   if (standing.ledger !== "current")

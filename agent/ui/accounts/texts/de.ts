@@ -215,6 +215,9 @@ export const de: Texts = {
     period: "Zeitraum",
     otherPeriod: "Anderer Zeitraum",
     lastBill: "Nummer der letzten Rechnung",
+    checkLastBill: "Nummer prüfen",
+    nextNumber: (next, unused) =>
+      `Die nächste Rechnung erhält die Nummer ${next}.${unused > 0 ? ` Dauerhaft ungenutzte Nummern: ${unused}.` : ""}`,
     lastBillSaved: "Die Nummer ist gespeichert. Sie können die Rechnungen jetzt ausstellen.",
     firstDay: "Erster Tag",
     lastDay: "Letzter Tag",
@@ -241,7 +244,7 @@ export const de: Texts = {
     lacksEarlier: (days) =>
       `Dieses Gateway hat keine Rechnungen für die Zeit direkt vor diesem Zeitraum: ${days}. Falls diese Zeit noch nicht abgerechnet ist, wählen Sie „Anderer Zeitraum“ und rechnen Sie sie zuerst ab.`,
     restoreFirst:
-      "Falls edso für diese Zeit schon Rechnungen ausgestellt hat, stellen Sie diese zuerst aus einer Sicherung wieder her. Sonst werden ihre Nummern erneut vergeben.",
+      "Falls edso für diese Zeit schon Rechnungen ausgestellt hat, stellen Sie diese zuerst aus einer Sicherung wieder her, sofern Sie nicht die Nummer der letzten angegeben haben.",
     late: (consumed, generated, accounts) =>
       `${consumed} Verbrauch und ${generated} Erzeugung wurden nachträglich abgerechnet. Betroffen: ${accounts}.`,
     unread: (names) =>

@@ -20,7 +20,7 @@ export const deRefusals: typeof enRefusals = {
       "Dieses Postfach nimmt kein Passwort an und verlangt OAuth, das edso nicht unterstützt. Tragen Sie ein Postfach eines anderen Anbieters ein.",
   },
   faults: {
-    lastBill: "Geben Sie die Nummer so ein, wie sie auf der Rechnung steht, oder 0.",
+    lastBill: "Geben Sie die Nummer so ein, wie sie auf der Rechnung steht, oder 0, falls es keine gibt.",
     name: "Der Name muss eine Zeile mit höchstens 160 Zeichen sein.",
     address: "Die Anschrift muss eine Zeile mit höchstens 160 Zeichen sein.",
     email: "Diese E-Mail-Adresse ist ungültig.",

@@ -186,6 +186,9 @@ export const en = {
     period: "Period",
     otherPeriod: "Another period",
     lastBill: "Number of the last bill",
+    checkLastBill: "Check the number",
+    nextNumber: (next: string, unused: number) =>
+      `The next bill gets the number ${next}.${unused > 0 ? ` This leaves ${unused} of the numbers unused for good.` : ""}`,
     lastBillSaved: "The number is saved. You can now issue the bills.",
     firstDay: "First day",
     lastDay: "Last day",
@@ -212,7 +215,7 @@ export const en = {
     lacksEarlier: (days: string) =>
       `This gateway has no bills for the time just before this period: ${days}. Unless that time is already billed, choose “Another period” and bill it first.`,
     restoreFirst:
-      "If edso has already issued bills for that time, restore them from a backup first, or their numbers will be used again.",
+      "If edso has already issued bills for that time, restore them from a backup first, unless you have entered the number of the last one.",
     late: (consumed: string, generated: string, accounts: string) =>
       `${consumed} of consumption and ${generated} of generation were settled late. This concerns: ${accounts}.`,
     unread: (names: string) =>

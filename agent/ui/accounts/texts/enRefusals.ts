@@ -23,7 +23,7 @@ export const enRefusals = {
       "This mailbox accepts no password and needs OAuth, which edso does not support. Enter a mailbox of another provider.",
   } satisfies Record<MailObstacle, string> as ByKey,
   faults: {
-    lastBill: "Enter the number as it is printed on the bill, or 0.",
+    lastBill: "Enter the number as it is printed on the bill, or 0 if there is none.",
     name: "The name must be one line of at most 160 characters.",
     address: "The address must be one line of at most 160 characters.",
     email: "This e-mail address is not valid.",

@@ -58,7 +58,7 @@ export const de: typeof en = {
     lastBill: "Nummer der letzten Rechnung, die Sie ausgestellt haben",
     lastBillHint:
       "Die nächste Rechnung erhält eine höhere Nummer, auch wenn diese in der Sicherung fehlt. Geben Sie 0 ein, wenn Sie noch keine ausgestellt haben.",
-    missingBill: "Geben Sie die Nummer Ihrer letzten Rechnung ein, oder 0.",
+    missingBill: "Geben Sie die Nummer Ihrer letzten Rechnung ein, oder 0, falls es keine gibt.",
     wrongBill:
       "Das ist keine Rechnungsnummer des Gebäudes. Geben Sie sie so ein, wie sie auf der Rechnung steht.",
     submit: "Allein fortsetzen",

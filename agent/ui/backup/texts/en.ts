@@ -55,7 +55,7 @@ export const en = {
     lastBill: "Number of the last bill that you issued",
     lastBillHint:
       "The next bill gets a higher number, even if the backup lacks this one. Enter 0 if you have issued none.",
-    missingBill: "Enter the number of your last bill, or 0.",
+    missingBill: "Enter the number of your last bill, or 0 if there is none.",
     wrongBill: "This is not one of the building’s bill numbers. Enter it as it is printed on the bill.",
     submit: "Continue alone",
   },

@@ -100,7 +100,6 @@ export const deHistory = {
   "account {0}, {1}: from {2} to {3}": "Konto {0}, {1}: vorher {2}, jetzt {3}",
   "{0}: from {1} to {2}": "{0:label}: vorher {1}, jetzt {2}",
   "nothing": "leer",
-  "these accounts lack no bill, so no number is skipped": "in diesen Konten fehlt keine Rechnung, daher wird keine Nummer übersprungen",
   "a community does not need the number of its last bill": "eine Energiegemeinschaft braucht die Nummer ihrer letzten Rechnung nicht",
   "{0} is not the number of one of the next {1} bills": "{0} ist nicht die Nummer einer der nächsten {1} Rechnungen",
 };

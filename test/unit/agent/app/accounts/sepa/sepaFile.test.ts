@@ -167,7 +167,8 @@ test("after an unchecked handover, an IBAN is marked until a newer file has used
 test("the first file of each kind after a restore warns that the bank may have its orders already", async () => {
   const warningsAfter = async (count, ...batches) =>
     (await previewOf({ batches, files: { [RESTORED_FILE]: count } })).warnings.join();
-  const warning = /^these accounts come from a backup.*do not upload orders that the bank already has$/;
+  const warning =
+    /^these accounts were restored or taken over.*do not upload orders that the bank already has$/;
   assert.equal((await previewOf({})).warnings, []);
   assert.match(await warningsAfter("1\n", unrelated(1)), warning);
   assert.match(await warningsAfter("0", unrelated(1, { kind: "payout" })), warning);
@@ -177,12 +178,11 @@ test("the first file of each kind after a restore warns that the bank may have i
   assert.equal(nothingOpen.warnings, []);
 });
 
-test("a street warns after an unchecked handover, and not after a restore", async () => {
-  const warningsWith = async (kind, path) =>
-    (await previewOf({ kind, files: { [path]: "0" } })).warnings.join();
-  assert.match(await warningsWith("street", UNCHECKED_HANDOVER_FILE), "these accounts were taken over");
-  assert.is(await warningsWith("street", RESTORED_FILE), "");
-  assert.is(await warningsWith("site", UNCHECKED_HANDOVER_FILE), "");
+test("a street warns after an unchecked handover and after a restore", async () => {
+  for (const path of [UNCHECKED_HANDOVER_FILE, RESTORED_FILE]) {
+    const { warnings } = await previewOf({ kind: "street", files: { [path]: "0" } });
+    assert.match(warnings.join(), "may lack the last SEPA files", path);
+  }
 });
 
 test("a cancellation is recorded, and warns only of a cancelled order whose payment is recorded", () => {

@@ -4,9 +4,8 @@
  * @source docs/reference/bills.md, "Numbers"
  */
 
-import { forgetRestore, isRestored } from "../../../config/stored/accountsFiles.ts";
+import { passOnRestore } from "../../../config/stored/accountsFiles.ts";
 import {
-  isLastBillUnknown,
   noteLastBillEpoch,
   noteLastBillKnown,
   noteUsedNumber,
@@ -14,29 +13,32 @@ import {
 import { skipBillNumbers } from "../../../config/stored/issuedBillsFiles.ts";
 import { newestEpoch } from "../../../core/ledger/state/context.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
-import { storedNumber } from "../../../input/billNumbers.ts";
+import { type Numbering, printedNumber, storedNumber } from "../../../input/billNumbers.ts";
 import { msg } from "../../../input/message.ts";
+import type { LocalPlan } from "../../plan.ts";
 import type { Accounting } from "../accounting.ts";
 import { EntryError } from "../entryError.ts";
 import { lastSignedNumber } from "../site/unusedNumbers.ts";
+import { TreasuryError } from "../street/treasuryError.ts";
 import { issuedNumbering, nextNumbering } from "./numbering.ts";
 
 /** More than two years of monthly bills for 60 flats. A larger step is a typing error. */
 const MAX_LOST_BILLS = 2_000;
 
+/** `next` is the printed number of the next bill, and `unused` counts the further numbers that no bill will get. */
+export type LastBillPreview = { readonly next: string; readonly unused: number };
+
 /**
- * Records the last bill that was issued before a restore, a recovery or a take-over, so that the next run continues
- * after it.
+ * Plans to record the last bill that was issued before a restore, a recovery or a take-over, so that the next run
+ * continues after it. A street cannot take skipped numbers back, so its treasurer must see the preview first.
  *
- * @param typed its printed or stored number
- * @param confirmSkip throws unless a street that seems to lack no bill is to skip that many numbers
+ * @param typed its printed number, or 0
  * @throws EntryError `ENTRY_INVALID`
  */
-export async function noteLastIssuedBill(
+export async function planLastBill(
   accounting: Accounting,
   typed: string,
-  confirmSkip?: (count: number) => Promise<void>,
-): Promise<void> {
+): Promise<LocalPlan<LastBillPreview>> {
   const refusal = (why: string) => new EntryError("ENTRY_INVALID", { field: "lastBill", why });
   if (accounting.kind === "community")
     throw refusal(msg`a community does not need the number of its last bill`);
@@ -47,28 +49,34 @@ export async function noteLastIssuedBill(
   const lastNumber = isSite ? lastSignedNumber(accounting.site.siteAccounts) : issued.entries.length;
 
   // The lost bills may have begun this year's series, or may all belong to the series of the last known bill.
-  const number =
-    storedNumber(await nextNumbering({ ...accounting, time, lastNumber }, accounting.nowMs()), typed) ??
-    storedNumber(await issuedNumbering(issued), typed);
+  const numbering = await nextNumbering({ ...accounting, time, lastNumber }, accounting.nowMs());
+  const number = numberPrintedAs(numbering, typed) ?? numberPrintedAs(await issuedNumbering(issued), typed);
   if (number === null || number > lastNumber + MAX_LOST_BILLS)
     throw refusal(msg`${typed} is not the number of one of the next ${MAX_LOST_BILLS} bills`);
-
-  // A street cannot take skipped numbers back, but an earlier answer may have been too low.
-  if (!isSite && number > lastNumber && !isRestored(dataDirectory) && !isLastBillUnknown(dataDirectory)) {
-    if (confirmSkip === undefined) throw refusal(msg`these accounts lack no bill, so no number is skipped`);
-    await confirmSkip(number - lastNumber);
-  }
+  const unused = Math.max(number - lastNumber, 0);
 
   // The numbers are stored first, so that a power cut leaves the question open.
-  await accounting.guard(async () => {
+  const write = async () => {
     if (isSite) {
-      if (number > lastNumber) await noteUsedNumber(dataDirectory, number);
+      if (unused > 0) await noteUsedNumber(dataDirectory, number);
       await noteLastBillEpoch(dataDirectory, newestEpoch(accounting.site.keeper.place.context).number);
     } else {
       const chainId = chainIdOf(accounting.street.genesis);
-      if (number > lastNumber) await skipBillNumbers(dataDirectory, chainId, lastNumber + 1, number);
-      await forgetRestore(dataDirectory);
+      if (unused > 0 && !(await skipBillNumbers(dataDirectory, chainId, lastNumber + 1, number)))
+        throw new TreasuryError("BILL_NUMBER_TAKEN", { number: lastNumber + 1 });
+      await passOnRestore(dataDirectory);
     }
     await noteLastBillKnown(dataDirectory);
-  });
+  };
+  const next = printedNumber(numbering, lastNumber + unused + 1);
+  return { preview: { next, unused }, commit: () => accounting.guard(write) };
+}
+
+/** A stored number does not count, because the user may have meant the end of a printed one, such as 006 of 2026-006. */
+function numberPrintedAs(numbering: Numbering, typed: string): number | null {
+  const text = typed.trim().toLowerCase();
+  const number = storedNumber(numbering, text);
+  return number === 0 || (number !== null && printedNumber(numbering, number).toLowerCase() === text)
+    ? number
+    : null;
 }
