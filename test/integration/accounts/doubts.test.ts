@@ -263,7 +263,7 @@ test("short times of an unread inverter add up, for the home and for the neighbo
   // Each time has 1.6 kWh, which is worth far less than the threshold.
   const unread = [2, 3, 4, 5, 6, 7, 8, 9].map((day) => ({
     name: "dep1",
-    from: `2026-06-0${day} 06:00`,
+    from: `2026-06-0${day} ${day === 5 ? "10" : "06"}:00`,
     to: `2026-06-0${day} 18:00`,
   }));
   const plan = { from: "2026-06-01", until: "2026-06-11", planted: Object.fromEntries(planted), unread };
@@ -275,10 +275,11 @@ test("short times of an unread inverter add up, for the home and for the neighbo
     assert.equal(
       (view.doubts ?? []).map(({ account, cause, isSale = false, wh }) => [account, cause, isSale, wh]),
       [
-        // On the last day, no week shows these hours any more. Each of the twelve gets 133 Wh, and eight have trades.
-        ["0001", "own-use", false, 7 * 1_600 + 12 * 133],
-        ["0001", "own-use", true, 7 * 1_600 + 12 * 133],
-        ["0002", "neighbour-meter", true, 7 * 1_600 + 8 * 133],
+        // On the fifth day, the first two hours are read. On the last day, the week before shows only those two, so the
+        // later hours count alike. That gives ten hours 160 Wh each, and eight of them have trades.
+        ["0001", "own-use", false, 7 * 1_600 + 1_200],
+        ["0001", "own-use", true, 7 * 1_600 + 1_200],
+        ["0002", "neighbour-meter", true, 6 * 1_600 + 1_200 + 8 * 160],
       ],
     );
   }, plan);

@@ -6,6 +6,7 @@
 
 import { passOnRestore } from "../../../config/stored/accountsFiles.ts";
 import {
+  lastUsedNumber,
   noteLastBillEpoch,
   noteLastBillKnown,
   noteUsedNumber,
@@ -53,7 +54,8 @@ export async function planLastBill(
   const number = numberPrintedAs(numbering, typed) ?? numberPrintedAs(await issuedNumbering(issued), typed);
   if (number === null || number > lastNumber + MAX_LOST_BILLS)
     throw refusal(msg`${typed} is not the number of one of the next ${MAX_LOST_BILLS} bills`);
-  const unused = Math.max(number - lastNumber, 0);
+  const lastUsed = Math.max(lastNumber, isSite ? lastUsedNumber(dataDirectory) : 0);
+  const unused = Math.max(number - lastUsed, 0);
 
   // The numbers are stored first, so that a power cut leaves the question open.
   const write = async () => {
@@ -68,7 +70,7 @@ export async function planLastBill(
     }
     await noteLastBillKnown(dataDirectory);
   };
-  const next = printedNumber(numbering, lastNumber + unused + 1);
+  const next = printedNumber(numbering, lastUsed + unused + 1);
   return { preview: { next, unused }, commit: () => accounting.guard(write) };
 }
 

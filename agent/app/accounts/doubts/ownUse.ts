@@ -24,7 +24,6 @@ import {
   type LedgerSearch,
   meterNames,
   type Owner,
-  partAt,
   supplierCharge,
   unstatedTimes,
 } from "./ledgerSearch.ts";
@@ -127,13 +126,12 @@ export async function findOwnUse(
 /** The neighbours have sold a part of what the home takes back, which is nothing if the sum of its bill is small. */
 async function findSellersGains(search: LedgerSearch, owner: Owner, all: readonly Estimate[]): Promise<void> {
   // The home's bill may be issued already. Another bill of the same time then gives the period and the currency.
-  const { scopes } = search;
-  const byBill = Map.groupBy(
-    all,
-    ({ to }) =>
-      partAt(search, owner, to - 1, to - 1) ??
-      (scopes.find((one) => isWithin(one, to - 1)) ?? scopes[0])?.part,
-  );
+  const byBill = Map.groupBy(all, ({ to }) => {
+    const [stay] = owner.staysIn({ from: to - 1, to });
+    const later = search.scopes.filter((scope) => scope.to >= to);
+    return (later.find(({ part }) => part.account === stay?.account) ?? later[0] ?? search.scopes.at(-1))
+      ?.part;
+  });
   const reported = { names: meterNames(owner), isCertain: true, isExport: false };
 
   for (const [part, estimates] of byBill) {
@@ -196,10 +194,7 @@ async function purchasesIn(
   return purchases;
 }
 
-/**
- * Divides generation among its intervals like that of the week before. If that week shows none, it is divided evenly
- * within a day, and the result is null for a longer time.
- */
+/** Divides generation among its intervals like that of the week before. Returns null if that week gives no estimate. */
 function spread(
   search: LedgerSearch,
   generations: readonly UnreadGeneration[],
@@ -207,14 +202,20 @@ function spread(
 ): ByInterval | null {
   const generated: ByInterval = new Map();
   for (const { from, to, wh, nettedFrom = to, price } of generations) {
-    const intervals = Array.from({ length: to - from }, (_, at) => from + at);
-    const isEven = isBrief(search, { from, to }) || intervals.every((at) => usual(at, from) === 0n);
-    if (isEven && (nettedFrom - from) * search.source.genesis.intervalMs >= DAY_MS) return null;
+    const isBrieflyUnread = isBrief(search, { from, to });
+    const known = Array.from({ length: to - from }, (_, at) =>
+      isBrieflyUnread ? 1n : usual(from + at, from),
+    );
 
-    const usualAt = (at: number) => (isEven ? 1n : usual(at, from));
-    const usualWh = totalOf(intervals, usualAt);
-    for (const at of intervals.filter((one) => one < nettedFrom && usualAt(one) > 0n)) {
-      const share = (wh * usualAt(at)) / usualWh;
+    // In a time of several days, the hours in which the generator is never read are its nightly sleep.
+    const isLong = (nettedFrom - from) * search.source.genesis.intervalMs >= DAY_MS;
+    const weights = isLong ? known.map((one) => one ?? 0n) : withoutHoles(known);
+    const usualWh = totalOf(weights, (one) => one);
+    if (usualWh === 0n) return null;
+
+    for (const [offset, weight] of weights.slice(0, nettedFrom - from).entries()) {
+      const at = from + offset;
+      const share = (wh * weight) / usualWh;
       const amount =
         price === undefined
           ? supplierCharge(search, { from: at, to: at + 1 }, share, true)
@@ -223,6 +224,20 @@ function spread(
     }
   }
   return generated;
+}
+
+/**
+ * Gives an interval that is never read the smaller of the nearest known values, which is little at night and much at
+ * noon. If no generation is known at all, every interval gets the same weight.
+ */
+function withoutHoles(known: readonly (bigint | null)[]): readonly bigint[] {
+  if (!known.some(Boolean)) return known.map(() => 1n);
+
+  return known.map((own, at) => {
+    const before = known.findLast((one, place) => place < at && one !== null);
+    const after = known.find((one, place) => place > at && one !== null);
+    return own ?? least(before ?? after ?? 0n, after ?? before ?? 0n);
+  });
 }
 
 /** Takes back the purchase and the sale of the own use. They are two doubts, because their tax rates can differ. */

@@ -69,8 +69,8 @@ export async function runsAtSameHours(
   return runs;
 }
 
-/** Returns the mean generation at an interval's time of day, in the week before the span that begins at `from`. */
-export type UsualGeneration = (interval: number, from: number) => bigint;
+/** Returns the mean generation at an interval's time of day, in the week before `from`, or null if it was never read. */
+export type UsualGeneration = (interval: number, from: number) => bigint | null;
 
 /** Reads an owner's generation in the weeks before some spans. A block that several of them need is read once. */
 export async function usualGeneration(
@@ -94,7 +94,7 @@ export async function usualGeneration(
 
   return (interval, from) => {
     const known = weekBefore(from + ((interval - from) % day), day).flatMap((at) => generated.get(at) ?? []);
-    return known.length === 0 ? 0n : totalOf(known, (wh) => wh) / BigInt(known.length);
+    return known.length === 0 ? null : totalOf(known, (wh) => wh) / BigInt(known.length);
   };
 }
 

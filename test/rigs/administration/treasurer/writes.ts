@@ -86,7 +86,7 @@ export function createSepaFile(user: AccountsUser, kind: SepaBatch["kind"]): Pro
   return write(user, `sepa ${kind}s --out ${user.street.newPath()}`, (run) => {
     const { batch, warnings } = run.json() as SepaPlanView;
     if (batch === null) return [];
-    const isWarned = CUT_OFF.test(run.error) || warnings.some((one) => one.includes("were taken over"));
+    const isWarned = CUT_OFF.test(run.error) || warnings.some((one) => one.includes("or taken over"));
     user.tell(`SEPA file: ${kind}${isWarned ? ", with a warning" : ""}`, `${batch.number}`);
     if (!isWarned) user.accounts.checkOrders(user.gateway.name, batch);
     return [[`SEPA file ${batch.id}`, { read: "sepa files", text: batch.id }]];
