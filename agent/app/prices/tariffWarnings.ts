@@ -131,7 +131,7 @@ export function moneyWarnings({ tariff, from }: Policy, street: TariffStreet): r
     isCommunity(choiceOf(before.tariff)) &&
       !isCommunity(choiceOf(tariff)) && {
         kind: "ends-community",
-        says: "The balances still include the community's trades, which nobody paid on the ledger. They count towards the credit limit until you book a payment after the next bills.",
+        says: "The balances still include the community's trades, which nobody paid on the ledger. Set a credit limit only after you have booked a payment for the next bills, which corrects them.",
       },
     sortedByStart(street.deployed.map((policy) => ({ policy }))).some(
       (one) => one.from > from && ![before.tariff, tariff].map(choiceOf).includes(choiceOf(one.tariff)),

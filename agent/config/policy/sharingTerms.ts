@@ -45,7 +45,8 @@ export function hasCommunities({ protocolVersion }: Pick<TariffStreet, "protocol
 }
 
 /**
- * Returns the credit limits under a tariff. A street that stops being a community gets the default again.
+ * Returns the credit limits under a tariff. A street that stops being a community stays without a limit until it
+ * names one, because its balances still include trades that were paid outside the ledger.
  *
  * @throws TariffRefused
  */
@@ -56,8 +57,7 @@ export function creditLimitsOf(
 ): Pick<Policy, "creditLimit" | "creditLimits"> {
   const typed = typedCharge(request, "creditLimit", tariff.currency);
   if (tariff.community === undefined) {
-    const kept = before?.tariff?.community === undefined ? before?.creditLimit : undefined;
-    const creditLimit = microCoins(typed ?? kept ?? defaultCreditLimit(tariff));
+    const creditLimit = microCoins(typed ?? before?.creditLimit ?? defaultCreditLimit(tariff));
     return { creditLimit, creditLimits: before?.creditLimits ?? [] };
   }
   if (typed === undefined) return NO_CREDIT_LIMITS;

@@ -62,7 +62,7 @@ export function initialTexts(before: PriceSummary | null, browser: BrowserSettin
     sharing: answerOf(before),
     networkCharge: amountText(before.networkCharge, locale),
     fee: amountText(before.fee, locale),
-    ...(!isCommunity(before.sharing) && { creditLimit: amountText(before.creditLimit, locale) }),
+    ...(before.creditLimit !== null && { creditLimit: amountText(before.creditLimit, locale) }),
   };
 }
 

@@ -54,7 +54,7 @@ export function termRows(prices: PriceSummary, street: Street): readonly Summary
     [labels.fee, [`${money(prices.fee)}/kWh`]],
     hasPayerChoice(street) && [labels.sharing, [sharing.answers[answerOf(prices)].title]],
     isCommunity(prices.sharing) && [labels.networkCharge, [`${money(prices.networkCharge)}/kWh`]],
-    [labels.creditLimit, [isCommunity(prices.sharing) ? t.prices.noLimit : money(prices.creditLimit)]],
+    [labels.creditLimit, [prices.creditLimit === null ? t.prices.noLimit : money(prices.creditLimit)]],
     standingCharge !== null && [labels.standingCharge, [money(standingCharge)]],
     [labels.bounds, [t.prices.between(money(prices.floor), money(prices.cap))]],
     [labels.currency, [currency ?? t.prices.noCurrency]],

@@ -116,7 +116,7 @@ export const dePrices: typeof enPrices = {
       registered:
         "Abgerechnet werden die Werte des Netzbetreibers, und zwar mit „edso community“. Die Beträge in der Übersicht sind Schätzungen.",
       "ends-community":
-        "Die Rechnungen der Gemeinschaft lassen den Handel vor dieser Änderung aus. Bis die erste dieser Rechnungen bezahlt ist, zählt er aber zum Kreditlimit jedes Haushalts. Erhöhen Sie das Limit, wenn ein Haushalt viel gekauft hat.",
+        "Die Rechnungen der Gemeinschaft lassen den Handel vor dieser Änderung aus. Legen Sie ein Kreditlimit erst fest, wenn die erste dieser Rechnungen bezahlt ist, denn bis dahin würde dieser Handel mitzählen.",
       "replaces-sharing":
         "Diese Preise heben eine geplante Änderung des Stromvertrags oder der Registrierung auf. Signieren Sie diese Änderung danach erneut.",
       "buyers-lose":

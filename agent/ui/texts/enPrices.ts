@@ -110,7 +110,7 @@ export const enPrices = {
       registered:
         "The grid operator’s figures are billed, with “edso community”. The amounts on the dashboards are estimates.",
       "ends-community":
-        "The street’s bills leave out the trades from before this change. Until the first of those bills is paid, the trades count towards each home’s credit limit, so raise the limit if a home has bought a lot.",
+        "The street’s bills leave out the trades from before this change. Set a credit limit only after the first of those bills is paid, because those trades would count towards it until then.",
       "replaces-sharing":
         "These prices cancel a scheduled change of the street’s contract or registration. Sign that change again afterwards.",
       "buyers-lose":

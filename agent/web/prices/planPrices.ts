@@ -2,7 +2,7 @@
 
 import { newTariffStreet, planTariff, type TariffPlan } from "../../app/prices/planTariff.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
-import type { Policy } from "../../core/membership/policy.ts";
+import { NO_CREDIT_LIMIT, type Policy } from "../../core/membership/policy.ts";
 import { choiceOf } from "../../core/membership/sharing.ts";
 import { PRICE_NAMES, type WeeklyPrices } from "../../core/membership/tariff.ts";
 import { intervalIndex } from "../../core/units.ts";
@@ -75,7 +75,7 @@ export function summaryOf(
     isAuction: policy.pricing === "auction",
     dated: PRICE_NAMES.filter((name) => tariff?.dated?.[name]),
     fee: `${policy.fee}`,
-    creditLimit: `${policy.creditLimit}`,
+    creditLimit: policy.creditLimit === NO_CREDIT_LIMIT ? null : `${policy.creditLimit}`,
     floor: `${policy.floor}`,
     cap: `${policy.cap}`,
     standingCharge: standingCharge === undefined ? null : `${standingCharge}`,

@@ -27,7 +27,8 @@ export type PriceSummary = {
   /** The prices that follow dated prices, for which `week` is only the fallback. */
   readonly dated: readonly PriceName[];
   readonly fee: string;
-  readonly creditLimit: string;
+  /** Null if the street has none. */
+  readonly creditLimit: string | null;
   readonly floor: string;
   readonly cap: string;
   readonly standingCharge: string | null;

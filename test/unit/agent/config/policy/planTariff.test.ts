@@ -52,6 +52,12 @@ test("the first policy has the documented defaults, and warns only that sharing 
   assert.equal([first.isUnanswered, ofSite.isUnanswered], [true, false]);
 });
 
+test("a community that gets a joint connection has no credit limit until it names one", () => {
+  const community = planned({ ...EURO_REQUEST, sharing: "registered" }, []);
+  const limitWith = (more) => planned({ sharing: "joint", ...more }, [community]).creditLimit;
+  assert.equal([limitWith({}), limitWith({ creditLimit: "500" })], [2n ** 63n - 1n, 500_000_000n]);
+});
+
 test("only the prices in a genesis name 60 days, and later ones keep what the street has", () => {
   assert.equal(
     [true, false].map((isNew) => planned(EURO_REQUEST, [], { isNew }).keepDays),
