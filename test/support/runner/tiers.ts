@@ -79,7 +79,7 @@ export const GROUPS: readonly Group[] = [
 ];
 
 /** A commit leaves out an integration test that takes this much CPU time, so that `.ci/run` keeps its budget. */
-const COMMIT_SECONDS = 4.5;
+const COMMIT_SECONDS = 2.5;
 /** A commit runs these integration tests whatever they cost. */
 export const ALWAYS_COMMIT: readonly string[] = [
   // They compare edso with an oracle, and plant the faults that the oracle must find.

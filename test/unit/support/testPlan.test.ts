@@ -23,9 +23,9 @@ const TEST_DIR = join(import.meta.dirname, "../..");
 const PATHS = findTestFiles(TEST_DIR).map((file) => relative(TEST_DIR, file));
 /**
  * Two cores have 40 minutes of CPU time in 20 minutes. The other parts of `.ci/run` take 5 of them, and a 2 GHz Xeon
- * needs half as much again as the records say.
+ * needs up to two thirds more than the records say.
  */
-const COMMIT_BUDGET_MINUTES = 23.5;
+const COMMIT_BUDGET_MINUTES = 21;
 const FACTS: PlanFacts = { sourceOf: () => "", costOf: () => 1, canIsolate: true, mayShare: true };
 
 const plan = (paths: readonly string[], facts: Partial<PlanFacts> = {}) =>
@@ -84,8 +84,8 @@ for (const [path, seconds, quick, tier] of [
   ["unit/rigs/sim/seeds.test.ts", 0.9, false, "full"],
   ["contract/meter.test.ts", 0.9, false, "commit"],
   ["unit/rigs/sim/rulesBugs.test.ts", 99, false, "commit"],
-  ["integration/accounts/bills.test.ts", 4.4, false, "commit"],
-  ["integration/accounts/bills.test.ts", 4.5, false, "full"],
+  ["integration/accounts/bills.test.ts", 2.4, false, "commit"],
+  ["integration/accounts/bills.test.ts", 2.5, false, "full"],
   ["integration/rigs/administration.test.ts", 99, false, "commit"],
   ["integration/package/install.test.ts", 99, false, "commit"],
   ["integration/deploy/deb.test.ts", 1, false, "full"],
