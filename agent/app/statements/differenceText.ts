@@ -9,11 +9,11 @@ export const DIFFERENCE_TEXTS: Readonly<Record<DifferenceCause, { label: string;
   },
   "own-reading": {
     label: "final: own late reading",
-    why: "this household's reading arrived late, so the interval was traded again with all readings; the line is the change from the previous result",
+    why: "all or part of this household's reading arrived late, so the interval was traded again with all readings; the line is the change from the previous result",
   },
   "neighbour-reading": {
     label: "final: neighbour's late reading",
-    why: "a neighbour's reading arrived late, so the interval was traded again with all readings; the line is the change from the previous result",
+    why: "all or part of a neighbour's reading arrived late, so the interval was traded again with all readings; the line is the change from the previous result",
   },
   untraded: {
     label: "final: not traded",

@@ -18,6 +18,7 @@ import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { blockHash } from "../../core/ledger/blocks/block.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
+import { isSpread, lateEnergyIn } from "../../core/ledger/final/lateEnergy.ts";
 import { withArchive } from "../../core/ledger/reports/archive.ts";
 import { bookedPostings, chargeSides } from "../../core/ledger/reports/coinLines.ts";
 import { type Difference, type FinalBlock, finalLines } from "../../core/ledger/reports/difference.ts";
@@ -82,7 +83,10 @@ async function explainLine(text: string, flags: Flags, dependencies: CliDependen
     const time = timeOf(flags, dependencies, "local", timeZone);
     const found = await blockAt(source, context, ref);
     const { book } = found;
-    const fact = ref.section === SECTIONS.difference ? differenceFact(found) : factOf(found.block, found.ref);
+    const fact =
+      ref.section === SECTIONS.difference
+        ? differenceFact(found, context.genesis.intervalMs)
+        : factOf(found.block, found.ref);
     if (fact === null) throw new AppError("LINE_UNKNOWN", { reference: text, height: ref.height });
     const proofs = fact.readings.map((signed) =>
       readingProof({ source, verify: dependencies.verify, book, self }, found.block.header, signed),
@@ -144,18 +148,20 @@ function differenceAt({ block, ref }: Pick<Found, "block" | "ref">): Difference 
   return block.final?.differences.find((one) => formatLineRef(one.ref) === formatLineRef(ref));
 }
 
-/** A difference follows from the block's late readings that cover its interval. */
-function differenceFact(found: Found): Fact | null {
+/** A difference follows from the block's readings whose late energy covers its interval. */
+function differenceFact(found: Found, intervalMs: number): Fact | null {
   const difference = differenceAt(found);
   if (difference === undefined) return null;
   const { member, cause, interval } = difference;
-  const readings = found.block.body.late
-    .map(({ signed }) => signed)
-    .filter(({ reading }) => cause === "neighbour-reading" || reading.member === member)
-    .filter(({ reading: { content, interval: last } }) => {
-      const first = content.kind === "spanning" ? content.from : last;
-      return first <= interval && interval <= last;
-    });
+  const causes = lateEnergyIn(found.block, intervalMs)
+    .filter((late) => cause === "neighbour-reading" || late.member === member)
+    .filter(
+      ({ since, from, to }) => (isSpread(since, to, intervalMs) ? since : from) <= interval && interval <= to,
+    );
+
+  const { late, intervals } = found.block.body;
+  const all = [...late.map(({ signed }) => signed), ...intervals.flatMap((one) => one.readings)];
+  const readings = all.filter(({ reading }) => causes.some(({ content }) => content === reading.content));
   return { members: [member], readings };
 }
 

@@ -62,7 +62,7 @@ export function generatedByFuel(
     if (role !== "generation") continue;
     const { start = [], end = [] } = periods[index] ?? {};
 
-    // A meter that was not read before brings arrears, which are settled as late energy and are not traded.
+    // A meter that was not read before brings arrears, which the ledger settles as late energy.
     const isLate = isAdjusted && !canCarry(periods) && measured.meters[index]?.resolutionMilliWh === NOT_READ;
     const advance = isLate ? 0n : (end[0] ?? 0n) - (start[0] ?? 0n);
     byFuel.set(fuel ?? UNDECLARED, (byFuel.get(fuel ?? UNDECLARED) ?? 0n) + advance);
@@ -154,6 +154,11 @@ export function fuelAmountsOf(amountFor: (fuel: Provenance) => bigint): FuelAmou
     if (amount > 0n) amounts.push([fuel, wh(amount)]);
   }
   return amounts;
+}
+
+/** Adds up several lists by fuel. */
+export function joinedFuels(lists: readonly FuelAmounts[]): FuelAmounts {
+  return fuelAmountsOf((fuel) => lists.reduce((sum, amounts) => sum + amountOf(amounts, fuel), 0n));
 }
 
 /** Returns the energy of one fuel, or 0 if it is not listed. */

@@ -350,4 +350,23 @@ test("the last bills reach to a community's first hour, and get what arrives aft
   assert.ok(late[1].figures.lines.at(-1).isSale, "the seller's amount has the tax of a sale");
 });
 
+test("arrears of an hour are billed like a timely reading, cause no doubt, and are explained by their reading", () =>
+  withTreasurer(
+    async (treasurer) => {
+      const { ok, bills } = treasurer;
+      const all = await bills(`--all ${days(1, 5)}`);
+      assert.equal(chargesOf(all), chargesOf(twin.bills));
+      assert.equal(
+        all.flatMap(({ doubts = [] }) => doubts),
+        [],
+      );
+      assert.equal((await summaryOf(treasurer, "dep2")).energyWh, twin.summaries[0].energyWh);
+
+      const { lines } = JSON.parse(await ok(`statement ${days(2, 4)} --member dep3 --json`));
+      const { reference } = lines.find(({ cause }) => cause === "neighbour-reading");
+      assert.match(await ok(`explain ${reference}`), /reading from dep2/);
+    },
+    { ...PUNCTUAL, unread: [{ name: "dep2", from: HOUR, to: `${day(3)} 00:00` }] },
+  ));
+
 test.run();

@@ -58,7 +58,7 @@ export function addToScan(scan: BlockScan, block: FinalBlock, intervalMs: number
     const late = { ...outage, member: correction.member, since: correction.basis?.since };
     if (late.start.length > 0) scan.catchUps.push({ ...late, booked: entry.booked });
     scan.unread.push(
-      ...unreadGenerationOf(entry, block).map((one) => ({ ...one, member: correction.member })),
+      ...unreadGenerationOf(entry, block, intervalMs).map((one) => ({ ...one, member: correction.member })),
     );
     if (outage.from < oldestOpen(outage.to, intervalMs)) scan.longGaps.push(entry);
   }

@@ -7,6 +7,7 @@
 
 import { totalOf } from "../../../base/totalOf.ts";
 import { least } from "../../../core/integers.ts";
+import { isSpread } from "../../../core/ledger/final/lateEnergy.ts";
 import { type FinalBlock, finalLines } from "../../../core/ledger/reports/difference.ts";
 import type { LineKind } from "../../../core/ledger/reports/statementLine.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
@@ -65,15 +66,19 @@ type Estimate = Span & Readonly<Record<"purchases" | "generated", ByInterval>> &
 export function unreadGenerationOf(
   { correction, outage }: LateEntry,
   block: FinalBlock,
+  intervalMs: number,
 ): readonly UnreadGeneration[] {
   const { member, basis, generated, prices, policyVersion } = correction;
   const isGap = outage.start.length > 0 && outage.to - outage.from > 1;
   if (basis === undefined || basis.since >= (isGap ? outage.from : outage.to - 1)) return [];
 
   const time = { from: basis.since, to: outage.to };
+  const wh = isGap ? generated : generated - basis.met;
+  if (isSpread(time.from, time.to - 1, intervalMs)) return untradedShares(block, member, { ...time, wh });
+
   const price = finalPrice(block, member, time) ?? (policyVersion === null ? null : prices.generated);
   const known = { ...(isGap && { nettedFrom: outage.from }), ...(price !== null && { price }) };
-  return [{ ...time, wh: isGap ? generated : generated - basis.met, ...known }];
+  return [{ ...time, wh, ...known }];
 }
 
 /** @param lates the owner's late readings, each with the interval in which the ledger has settled it */
@@ -84,11 +89,7 @@ export async function findOwnUse(
   lates: readonly LateReading[],
 ): Promise<void> {
   const unread = generations.filter((one) => !isSleep(search, one));
-  const usual = await usualGeneration(
-    search,
-    owner,
-    unread.filter((one) => !isBrief(search, one)),
-  );
+  const usual = await usualGeneration(search, owner, unread);
   const names = meterNames(owner);
   const estimates: Estimate[] = [];
 
@@ -156,6 +157,27 @@ function realPurchase(bought: Charged | undefined, generated: Charged | undefine
   return { isExport: false, ownWh, realWh: ownWh - least(ownWh, generated?.wh ?? 0n), homeWh: ownWh };
 }
 
+/** Returns the shares of spread generation that the final settlement has not traded. The others need no correction. */
+function untradedShares(
+  { final }: FinalBlock,
+  member: MemberId,
+  { from, to, wh }: UnreadGeneration,
+): readonly UnreadGeneration[] {
+  const sales = (final?.differences ?? []).filter(
+    (one) =>
+      one.member === member &&
+      one.cause === "untraded" &&
+      one.given > 0n &&
+      isWithin({ from, to }, one.interval),
+  );
+  return [...new Map(sales.map((one) => [one.interval, one]))].map(([at, { given, amount, direct }]) => ({
+    from: at,
+    to: at + 1,
+    wh: wh / BigInt(to - from),
+    ...(direct === undefined && { price: (amount * WH_PER_KWH) / given }),
+  }));
+}
+
 /** Returns the price with which the final settlement replaces the ledger's, which has forgotten prices after 35 days. */
 function finalPrice({ final }: FinalBlock, member: MemberId, time: Span): bigint | null {
   const remainders = (final?.differences ?? []).filter(
@@ -170,11 +192,6 @@ function finalPrice({ final }: FinalBlock, member: MemberId, time: Span): bigint
 
 function isSleep({ source }: LedgerSearch, { from, to, wh }: UnreadGeneration): boolean {
   return wh <= SLEEP_WH && wh < (SLEEP_MEAN_W * (to - from) * source.genesis.intervalMs) / HOUR_MS;
-}
-
-/** The generation of such a time is divided evenly. */
-function isBrief({ source }: LedgerSearch, { from, to }: Span): boolean {
-  return (to - from) * source.genesis.intervalMs <= HOUR_MS;
 }
 
 /** Returns an owner's purchases after the final settlement. A home's own supplier has not charged its own use. */
@@ -202,10 +219,7 @@ function spread(
 ): ByInterval | null {
   const generated: ByInterval = new Map();
   for (const { from, to, wh, nettedFrom = to, price } of generations) {
-    const isBrieflyUnread = isBrief(search, { from, to });
-    const known = Array.from({ length: to - from }, (_, at) =>
-      isBrieflyUnread ? 1n : usual(from + at, from),
-    );
+    const known = Array.from({ length: to - from }, (_, at) => usual(from + at, from));
 
     // In a time of several days, the hours in which the generator is never read are its nightly sleep.
     const isLong = (nettedFrom - from) * search.source.genesis.intervalMs >= DAY_MS;

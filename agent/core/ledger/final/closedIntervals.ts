@@ -18,7 +18,7 @@ import type { LedgerContext } from "../state/context.ts";
 import { policyInForce } from "../state/policyInForce.ts";
 import type { LedgerState } from "../state/state.ts";
 
-/** A member's late energy in one interval, under the key that the member had then. */
+/** Late energy that is added to a member's position in one interval, under the key that the member had then. */
 export type LatePosition = MemberPosition & {
   /** The block that brought it. */
   readonly height: Height;

@@ -29,7 +29,7 @@ const NO_ENERGY: PieceEnergy = { generated: wh(0n), consumed: wh(0n) };
 export function* estimateGap(closed: ClosedIntervals, arrival: Arrival, intervalMs: number): Steps<Estimate> {
   const { content, enrolled, correction, from, to } = arrival;
   const whole = settledEnergy(arrival);
-  const kept = content === null ? 0n : keptInHome(enrolled, content, whole);
+  const kept = keptInHome(enrolled, content, whole);
 
   // Each interval keeps its own figures, because a mean of the week would overstate the home's own use.
   const week = yield* referenceWeek(closed, arrival, intervalsInDay(intervalMs));
@@ -88,7 +88,8 @@ function* measuredFlows(
   const enrolled = interval && enrolledIn(closed, interval, member);
   if (interval === undefined || enrolled === undefined) return null;
 
-  const late = interval.late.find((position) => position.member === enrolled.id);
+  const own = interval.late.filter((position) => position.member === enrolled.id);
+  const late = own.find(({ keptWh }) => keptWh === null) ?? own[0];
   if (late !== undefined) return late.keptWh === null ? null : withoutKept(late, late.keptWh);
 
   const { readings, outcome } = yield* recordedInterval(interval, at);

@@ -8,8 +8,8 @@
  * The method: settle twice, as electricity markets do. The ledger's result is the first settlement. When a block
  * brings late energy, this function reverses the correction and settles the energy again:
  *
- * 1. A measured reading, or a catch-up reading of up to an hour, is placed in its intervals (`placeLateEnergy`).
- *    Their markets run again with the terms of their time (`tradeAgain`).
+ * 1. A measured reading is placed in its interval, and a catch-up reading or arrears of up to an hour are spread
+ *    over theirs (`placeLateEnergy`). Those markets run again with the terms of their time (`tradeAgain`).
  * 2. A longer gap has no times, so it is estimated from the week before it (`estimateGap`). An estimate is never
  *    traded, so it changes no neighbour's amount.
  * 3. Whatever is not traded gets the prices of its own time (`priceUntraded`).
@@ -38,7 +38,7 @@ import {
   type Terms,
 } from "./closedIntervals.ts";
 import { estimateGap } from "./estimateGap.ts";
-import { firstNeeded, isLongGap, lateEnergyIn } from "./lateEnergy.ts";
+import { firstNeeded, isSpread, lateEnergyIn } from "./lateEnergy.ts";
 import { type Arrival, type Placed, placeLateEnergy, type Remainder } from "./placeLateEnergy.ts";
 import { atIslandPrices, atSupplierPrices, correctionChange, priceRemainder } from "./priceUntraded.ts";
 import { type Change, negated, tradeAgain } from "./tradeAgain.ts";
@@ -74,7 +74,9 @@ export function rememberBlock(
 
   const { intervalMs } = context.genesis;
   return arrivalsIn(closed, begun, block).map((arrival) => {
-    const placement = isLongGap(arrival, intervalMs) ? null : placeLateEnergy(closed, arrival);
+    const placement = isSpread(arrival.from, arrival.to, intervalMs)
+      ? placeLateEnergy(closed, arrival, intervalMs)
+      : null;
     const isChecked = hasItsBlocks(closed, context, arrival);
 
     // An unchecked position counts as known before this block, so that it causes no difference here.
@@ -103,14 +105,22 @@ export function* finalSettlement(
       continue;
     }
     yield* replaceCorrection(closed, arrival, results);
+
+    // An interval's trades are booked with the last of the corrections that they replace.
     for (const { interval, position } of placement?.placed ?? [])
-      if (position.isTraded && !traded.has(interval)) traded.set(interval, arrival);
+      if (position.isTraded && arrival.booked >= (traded.get(interval)?.booked ?? 0))
+        traded.set(interval, arrival);
   }
 
   // Each market runs once for all the readings of the block, however many homes were late.
   for (const [at, arrival] of [...traded].sort(([one], [other]) => one - other)) {
     const interval = closedAt(closed, at);
-    if (interval !== undefined) addChanges(results, arrival, yield* tradeAgain(interval, at, arrival.height));
+    if (interval === undefined) continue;
+    const { changes, energies } = yield* tradeAgain(interval, at, arrival.height);
+    addChanges(results, arrival, changes);
+    results.positions.push(
+      ...energies.map((energy) => ({ ...energy, interval: at, booked: arrival.booked })),
+    );
   }
 
   return { differences: results.differences, positions: results.positions, unchecked };
@@ -151,17 +161,15 @@ function hasItsBlocks(closed: ClosedIntervals, { genesis }: LedgerContext, arriv
 
 /** Reverses a correction, and settles the part of its energy that is not traded. */
 function* replaceCorrection(closed: ClosedIntervals, arrival: PlacedArrival, results: Results): Steps<void> {
-  const { correction, placement, from, to, booked } = arrival;
+  const { correction, placement, from, to } = arrival;
   const reversal = negated(correctionChange(arrival, to, correction, "reversal"));
   const sold = { soldWh: wh(-(reversal.soldWh ?? 0n)), soldAmount: microCoins(-(reversal.soldAmount ?? 0n)) };
   addChanges(results, arrival, [{ ...reversal, ...sold }]);
 
   let remainder = placement?.remainder;
-  for (const { interval, position } of placement?.placed ?? []) {
-    const { member, generated, consumed, isTraded } = position;
-    if (isTraded) results.positions.push({ member, interval, booked, generated, consumed });
-    else addUntraded(closed, arrival, { at: interval, cause: "untraded", energy: position }, results);
-  }
+  for (const { interval, position } of placement?.placed ?? [])
+    if (!position.isTraded)
+      addUntraded(closed, arrival, { at: interval, cause: "untraded", energy: position }, results);
 
   if (remainder === undefined) {
     const intervalMs = closedAt(closed, to)?.context.genesis.intervalMs ?? 0;

@@ -10,8 +10,9 @@ import { closingsIn } from "../settlement/settledTransaction.ts";
 
 /** Energy that the ledger settled with a correction or an adjustment. */
 export type LateEnergy = LateSpan & {
-  /** Null for the arrears of a timely reading, whose other energy has been traded. */
-  readonly content: Measured | CatchUpContent | null;
+  readonly content: Measured | CatchUpContent;
+  /** Set for the arrears of a timely reading, whose other energy has been traded. */
+  readonly isTimely?: true;
   readonly correction: Correction;
   /** The first interval in which its generation can have flowed. It is before `from` if a generator was unread. */
   readonly since: IntervalIndex;
@@ -34,14 +35,18 @@ export function lateEnergyIn({ header, body }: Block, intervalMs: number): reado
     return [{ member: correction.member, from, to, since, booked, content, correction }];
   });
 
-  // The ledger prices timely arrears well, unless they began before the oldest prices that its state keeps.
-  const arrears = body.intervals.flatMap(({ interval, adjustments = [] }) =>
+  // Timely arrears keep the ledger's price, unless they are spread, or began before the oldest prices of its state.
+  const arrears = body.intervals.flatMap(({ interval, readings, adjustments = [] }) =>
     adjustments.flatMap((correction): LateEnergy[] => {
       const { member, generated, basis } = correction;
-      if (generated === 0n || basis === undefined || basis.since >= oldestOpen(interval, intervalMs))
-        return [];
+      if (generated === 0n || basis === undefined) return [];
+      const { since } = basis;
+      if (!isSpread(since, interval, intervalMs) && since >= oldestOpen(interval, intervalMs)) return [];
+
+      const content = readings.find(({ reading }) => reading.member === member)?.reading.content;
+      if (content?.kind !== "measured") return [];
       const span = { member, from: interval, to: interval };
-      return [{ ...span, since: basis.since, booked: interval, content: null, correction }];
+      return [{ ...span, since, booked: interval, content, isTimely: true, correction }];
     }),
   );
 
@@ -51,9 +56,9 @@ export function lateEnergyIn({ header, body }: Block, intervalMs: number): reado
   );
 }
 
-/** Returns true for a catch-up reading that is too long to be spread evenly over its intervals. */
-export function isLongGap({ from, to }: LateSpan, intervalMs: number): boolean {
-  return to > from && (to - from + 1) * intervalMs > HOUR_MS;
+/** Returns true if the intervals `[from, to]` are few enough for their energy to be spread evenly over them. */
+export function isSpread(from: number, to: number, intervalMs: number): boolean {
+  return to === from || (to - from + 1) * intervalMs <= HOUR_MS;
 }
 
 /** Returns the number of intervals in a day. */
@@ -63,6 +68,8 @@ export function intervalsInDay(intervalMs: number): number {
 
 /** Returns the first interval whose block is needed to settle late energy. It may precede the ledger's first. */
 export function firstNeeded(late: LateEnergy, intervalMs: number): IntervalIndex {
-  const reference = isLongGap(late, intervalMs) ? REFERENCE_DAYS * intervalsInDay(intervalMs) : 0;
+  const reference = isSpread(late.from, late.to, intervalMs)
+    ? 0
+    : REFERENCE_DAYS * intervalsInDay(intervalMs);
   return intervalIndex(Math.max(0, Math.min(late.since, late.from - reference)));
 }

@@ -1,6 +1,6 @@
 /**
- * Places a measured reading in its interval, and spreads a short catch-up reading over its intervals. It also
- * decides whether that energy may trade.
+ * Places a measured reading in its interval, and spreads a catch-up reading or arrears of up to an hour over their
+ * intervals. It also decides whether that energy may trade.
  *
  * @source docs/reference/protocol/final-settlement.md, "Late readings"
  */
@@ -9,10 +9,12 @@ import { greatest, least } from "../../integers.ts";
 import { connectionBounds } from "../../market/policy.ts";
 import { positionOf } from "../../market/position.ts";
 import {
+  amountOf,
   excessByFuel,
   type FuelAmounts,
   fuelAmountsOf,
   generatedByFuel,
+  joinedFuels,
   UNDECLARED,
 } from "../../market/provenance.ts";
 import type { RosterMember } from "../../membership/roster.ts";
@@ -24,7 +26,7 @@ import type { CatchUpContent, Measured } from "../../metering/reading.ts";
 import { type Height, type IntervalIndex, intervalIndex, type MicroCoins, type Wh, wh } from "../../units.ts";
 import { ineligibleOf } from "../settlement/settleInterval.ts";
 import { type ClosedIntervals, closedAt, enrolledIn, type LatePosition, termsAt } from "./closedIntervals.ts";
-import type { LateEnergy } from "./lateEnergy.ts";
+import { isSpread, type LateEnergy } from "./lateEnergy.ts";
 
 /** Late energy, with the facts of the block that brought it. */
 export type Arrival = LateEnergy & {
@@ -61,40 +63,57 @@ export function keptInHome(
 export function placeLateEnergy(
   closed: ClosedIntervals,
   arrival: Arrival,
+  intervalMs: number,
 ): { readonly placed: readonly Placed[]; readonly remainder: Remainder } {
-  const { content, enrolled, correction, from, to } = arrival;
+  const { content, enrolled, correction, isTimely, since, from, to } = arrival;
   const whole = settledEnergy(arrival);
-  if (content === null) return { placed: [], remainder: { ...whole, netted: 0n } };
-
   const isMeasured = content.kind === "measured";
-  const left = isMeasured ? arrearsOf(closed, arrival, content) : untimedPart(arrival, whole);
+  const left = isTimely
+    ? whole
+    : isMeasured
+      ? arrearsOf(closed, arrival, content)
+      : untimedPart(arrival, whole);
   const timed = {
     generated: wh(whole.generated - left.generated),
     consumed: wh(whole.consumed - left.consumed),
   };
-  const hasArrears = isMeasured && correction.basis !== undefined;
-  const fuels = generatedByFuel(
-    enrolled,
-    { ...content, generated: isMeasured ? content.generated : correction.generated },
-    hasArrears,
-  );
-  const keptWh = isMeasured ? keptInHome(enrolled, content, timed) : null;
+
+  // What an unread generator made is spread like a short gap, but over all the time in which it was unread.
+  const isUnread = isMeasured || since < from;
+  const arrears = isUnread && isSpread(since, to, intervalMs) ? left.generated : 0n;
+  const remainder = { ...left, generated: wh(left.generated - arrears), netted: 0n };
+  if (isTimely && arrears === 0n) return { placed: [], remainder };
+
+  const stated = { ...content, generated: isMeasured ? content.generated : correction.generated };
+  const allFuels = generatedByFuel(enrolled, stated);
+  const fuels = generatedByFuel(enrolled, stated, isMeasured && correction.basis !== undefined);
+  const unreadFuels = isMeasured
+    ? fuelAmountsOf((fuel) => amountOf(allFuels, fuel) - amountOf(fuels, fuel))
+    : fuels;
+  const keptWh = isMeasured && arrears === 0n ? keptInHome(enrolled, content, timed) : null;
 
   const placed: Placed[] = [];
-  const length = BigInt(to - from + 1);
-  for (let place = 0n; place < length; place++) {
-    const share = (total: bigint) => wh((total * (place + 1n)) / length - (total * place) / length);
-    const energy = { generated: share(timed.generated), consumed: share(timed.consumed) };
-    const shareOfFuels = isMeasured ? fuels : excessByFuel(energy.generated, fuels);
-    const interval = intervalIndex(from + Number(place));
-    const position = positionIn(closed, arrival, interval, { ...energy, fuels: shareOfFuels, keptWh });
+  for (let interval = arrears > 0n ? since : from; interval <= to; interval = intervalIndex(interval + 1)) {
+    const share = (total: bigint, first: number) => {
+      const upTo = (end: number) => (total * BigInt(Math.max(0, end - first))) / BigInt(to + 1 - first);
+      return wh(upTo(interval + 1) - upTo(interval));
+    };
+    const own = share(timed.generated, from);
+    const unread = share(arrears, since);
+    const ownFuels = isMeasured && own > 0n ? fuels : excessByFuel(own, fuels);
+    const position = positionIn(closed, arrival, interval, {
+      generated: wh(own + unread),
+      consumed: share(timed.consumed, from),
+      fuels: joinedFuels([ownFuels, excessByFuel(unread, unreadFuels)]),
+      keptWh,
+    });
     if (position !== null) placed.push({ interval, position });
   }
 
-  return { placed, remainder: { ...left, netted: 0n } };
+  return { placed, remainder };
 }
 
-/** Arrears are part of a correction's generation, but they were made earlier and must not trade. */
+/** Arrears are part of a correction's generation, but they may have been made in earlier intervals. */
 function arrearsOf(closed: ClosedIntervals, arrival: Arrival, content: Measured): PieceEnergy {
   const { enrolled, correction, since, to } = arrival;
   const terms = closedAt(closed, to);

@@ -150,7 +150,7 @@ function timelyArrears(
 ): Correction | null {
   const { content, enrolled, since, to } = arrival;
   const interval = closedAt(closed, to);
-  if (content?.kind !== "measured" || interval === undefined) return null;
+  if (content.kind !== "measured" || interval === undefined) return null;
   const { context, state } = termsAt(interval, to);
   if (since < oldestOpen(to, context.genesis.intervalMs)) return null;
 

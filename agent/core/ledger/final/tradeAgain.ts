@@ -5,7 +5,8 @@
  * @source docs/reference/protocol/final-settlement.md, "Late readings"
  */
 
-import { generatedByFuel } from "../../market/provenance.ts";
+import { type MemberEnergy, type MemberPosition, positionOf } from "../../market/position.ts";
+import { generatedByFuel, joinedFuels } from "../../market/provenance.ts";
 import type { Source } from "../../market/tradeInterval.ts";
 import type { MemberId } from "../../membership/address.ts";
 import { type Height, type IntervalIndex, type MicroCoins, microCoins, wh } from "../../units.ts";
@@ -29,12 +30,12 @@ type MemberLine = StatementLine & { readonly member: MemberId };
 /** The amounts of a line that only some streets have. */
 const OPTIONAL_AMOUNTS = ["direct", "alone", "networkCharge"] as const;
 
-/** Returns how the positions that block `height` has brought change an interval's result. */
+/** Returns how the positions that block `height` has brought change an interval's lines and its homes' energy. */
 export function* tradeAgain(
   closed: ClosedInterval,
   at: IntervalIndex,
   height: Height,
-): Steps<readonly Change[]> {
+): Steps<{ readonly changes: readonly Change[]; readonly energies: readonly MemberEnergy[] }> {
   const recorded = yield* recordedInterval(closed, at);
   const traded = closed.late.filter(({ isTraded }) => isTraded);
   const earlier = traded.filter((position) => position.height < height);
@@ -51,9 +52,22 @@ export function* tradeAgain(
   for (const line of linesWith(closed, recorded, earlier))
     changes.set(keyOf(line), sumOf(negated(line), changes.get(keyOf(line))));
 
-  return [...changes.values()]
-    .filter(isChange)
-    .map((line) => ({ ...line, cause: arrived.has(line.member) ? "own-reading" : "neighbour-reading" }));
+  // Arrears change how much of its energy a home has used itself, so its new position replaces the previous one.
+  const energiesWith = (late: readonly LatePosition[], sign: bigint) =>
+    positionsWith(recorded, late)
+      .filter(({ member }) => arrived.has(member))
+      .map(({ member, generated, consumed }) => ({
+        member,
+        generated: wh(sign * generated),
+        consumed: wh(sign * consumed),
+      }));
+
+  return {
+    changes: [...changes.values()]
+      .filter(isChange)
+      .map((line) => ({ ...line, cause: arrived.has(line.member) ? "own-reading" : "neighbour-reading" })),
+    energies: [...energiesWith(earlier, -1n), ...energiesWith(traded, 1n)],
+  };
 }
 
 /** Returns a line with its energy and amounts reversed. */
@@ -83,19 +97,26 @@ function linesWith(
   const { context, state, policy } = termsAt(closed, interval);
   const { byId } = context.roster;
 
-  const sources = new Map<MemberId, Source>();
-  for (const { member, fuels } of late)
-    sources.set(member, { area: byId.get(member)?.area ?? "", generated: fuels });
+  const sources = new Map(timelySources(closed, recorded));
+  for (const { member, fuels } of late) {
+    const generated = joinedFuels([sources.get(member)?.generated ?? [], fuels]);
+    sources.set(member, { area: byId.get(member)?.area ?? "", generated });
+  }
+
+  // The punctual homes keep the eligibility that the block records. It concerns only a home that still has a deficit.
+  const positions = positionsWith(recorded, late);
+  const limited = new Set([
+    ...(settlement?.ineligible ?? []),
+    ...late.filter((one) => one.isIneligible).map(({ member }) => member),
+  ]);
   const energy = {
     readings,
-    positions: [...outcome.positions, ...late],
-    missing: outcome.missing.filter(({ member }) => !sources.has(member)),
-    sources: new Map([...timelySources(closed, recorded), ...sources]),
-    // The punctual homes keep the eligibility that the block records.
-    ineligible: [
-      ...(settlement?.ineligible ?? []),
-      ...late.filter((one) => one.isIneligible).map(({ member }) => member),
-    ],
+    positions,
+    missing: outcome.missing.filter(({ member }) => !late.some((one) => one.member === member)),
+    sources,
+    ineligible: positions.flatMap(({ member, position }) =>
+      position < 0n && limited.has(member) ? [member] : [],
+    ),
   };
 
   const again = late.length === 0 ? null : tradeAndPrice(context, state, policy, energy);
@@ -105,6 +126,20 @@ function linesWith(
       : { interval, outcome: again.traded.outcome, settlement: again.settlement };
   const lines = marketLines(state.height, result, new Set(byId.keys()), () => policy?.supplierFuel ?? null);
   return lines.map((line) => Object.assign(line, { member: memberOfLine(result, line) }));
+}
+
+/** Returns each home's position, which is the sum of its timely and its late energy. */
+function positionsWith(
+  { outcome }: SettledInterval,
+  late: readonly LatePosition[],
+): readonly MemberPosition[] {
+  const positions = new Map(outcome.positions.map((position) => [position.member, position]));
+  for (const { member, ...added } of late) {
+    const { generated = 0n, consumed = 0n } = positions.get(member) ?? {};
+    const sum = { generated: wh(generated + added.generated), consumed: wh(consumed + added.consumed) };
+    positions.set(member, positionOf({ member, ...sum }));
+  }
+  return [...positions.values()];
 }
 
 function timelySources({ context }: ClosedInterval, { readings, adjustments = [] }: SettledInterval) {

@@ -43,7 +43,10 @@ export type Difference = StatementLine & {
   readonly soldAmount?: MicroCoins;
 };
 
-/** Late energy that the final settlement has assigned to an interval, including what the home used itself. */
+/**
+ * Late energy that the final settlement has assigned to an interval, including what the home used itself. If the home
+ * had a position there already, one entry takes that back with negative energy, and another has the sum.
+ */
 export type PlacedEnergy = MemberEnergy & {
   readonly interval: IntervalIndex;
   readonly booked: IntervalIndex;

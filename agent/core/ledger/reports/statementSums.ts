@@ -133,7 +133,10 @@ export function addMetered(
     const position = generated - consumed;
     addTo(sums.metered, "generated", generated);
     addTo(sums.metered, "consumed", consumed);
-    if (position < 0n) addTo(sums.metered, "deficit", -position);
+
+    // Negative energy takes back a position that the final settlement has replaced.
+    const isDeficit = generated < 0n || consumed < 0n ? position > 0n : position < 0n;
+    if (isDeficit) addTo(sums.metered, "deficit", -position);
     else addTo(sums.metered, "excess", position);
   }
 }

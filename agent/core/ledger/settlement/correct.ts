@@ -91,8 +91,8 @@ export function lateCorrection(
 
 /**
  * Returns the adjustment for a timely reading that has arrears, excluded energy or energy over the rating,
- * and null for any other. Arrears are paid as late energy and never traded, so that unplugging a generator's
- * meter cannot move energy into a more expensive hour.
+ * and null for any other. The ledger pays arrears as late energy and does not trade them, so that
+ * unplugging a generator's meter cannot move energy into a more expensive hour.
  */
 export function adjustmentOf(
   genesis: GenesisBody,

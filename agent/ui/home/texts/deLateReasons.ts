@@ -25,8 +25,8 @@ export const deLateReasons: typeof enLateReasons = {
   differenceTitle: "Grund der Änderung",
   differences: {
     reversal: "Das Kontobuch hat Ihre nachgemeldete Energie zunächst zu den ungünstigsten Preisen abgerechnet. Die Endabrechnung nimmt diese Buchung zurück und ersetzt sie durch andere Buchungen desselben Tages.",
-    "own-reading": "Ihr Messwert kam verspätet an, daher wurde dieses Intervall mit allen Messwerten neu gehandelt. Diese Buchung ist die Änderung gegenüber dem vorigen Ergebnis.",
-    "neighbour-reading": "Der Messwert eines Nachbarn kam verspätet an, daher wurde dieses Intervall mit allen Messwerten neu gehandelt. Diese Buchung ist die Änderung gegenüber dem vorigen Ergebnis.",
+    "own-reading": "Ihr Messwert kam ganz oder teilweise verspätet an, daher wurde dieses Intervall mit allen Messwerten neu gehandelt. Diese Buchung ist die Änderung gegenüber dem vorigen Ergebnis.",
+    "neighbour-reading": "Der Messwert eines Nachbarn kam ganz oder teilweise verspätet an, daher wurde dieses Intervall mit allen Messwerten neu gehandelt. Diese Buchung ist die Änderung gegenüber dem vorigen Ergebnis.",
     untraded: "Diese Energie wurde gemessen, konnte aber nicht nachträglich gehandelt werden. Für sie gilt der Preis des Stromanbieters in ihrem Intervall.",
     estimate: "Ihre Zähler haben für eine längere Zeit nur die Summe gemessen. Der Anteil dieses Intervalls folgt Ihrer letzten gemessenen Woche, und es gilt der Preis des Stromanbieters.",
     remainder: "Dieser Teil Ihrer nachgemeldeten Energie lässt sich keinem Intervall zuordnen. Für ihn gilt daher der ungünstigste Preis seines Zeitraums.",

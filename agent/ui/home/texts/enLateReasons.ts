@@ -24,8 +24,8 @@ export const enLateReasons = {
   differenceTitle: "Why this amount changed",
   differences: {
     reversal: "The ledger first settled your late energy at the least favourable prices. The final settlement takes that entry back, and replaces it with other entries of the same day.",
-    "own-reading": "Your reading arrived late, so this interval was traded again with all readings. This entry is the change from the previous result.",
-    "neighbour-reading": "A neighbour’s reading arrived late, so this interval was traded again with all readings. This entry is the change from the previous result.",
+    "own-reading": "All or part of your reading arrived late, so this interval was traded again with all readings. This entry is the change from the previous result.",
+    "neighbour-reading": "All or part of a neighbour’s reading arrived late, so this interval was traded again with all readings. This entry is the change from the previous result.",
     untraded: "This energy was measured, but could not be traded afterwards. It has the supplier’s price of its interval.",
     estimate: "Your meters measured only the total for a longer time. This interval’s share follows your last measured week, and has the supplier’s price.",
     remainder: "This part of your late energy cannot be assigned to an interval, so it has the least favourable price of its period.",

@@ -130,7 +130,10 @@ test("each block's differences add up to zero, account for its late energy, and 
           sum(positions.map((one) => one.generated - one.consumed)),
         );
 
-        const late = new Set(body.late.map(({ correction }) => correction.member));
+        const adjustments = body.intervals.flatMap((interval) => interval.adjustments ?? []);
+        const late = new Set(
+          [...body.late.map(({ correction }) => correction), ...adjustments].map(({ member }) => member),
+        );
         assert.ok(
           differences.every(({ member, cause }) => late.has(member) || cause === "neighbour-reading"),
         );

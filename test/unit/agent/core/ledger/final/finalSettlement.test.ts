@@ -2,6 +2,8 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { awaitedReadings } from "../../../../../../agent/core/ledger/final/awaitedReadings.ts";
+import { finalLines } from "../../../../../../agent/core/ledger/reports/difference.ts";
+import { statementOf } from "../../../../../../agent/core/ledger/reports/statement.ts";
 import { FIRST_INTERVAL, testEnrolment } from "../../../../../support/ledger/chainBuilder.ts";
 import { byAdmin } from "../../../../../support/ledger/governedChain.ts";
 import { LateChain } from "../../../../../support/ledger/lateChain.ts";
@@ -158,11 +160,76 @@ test("timely arrears of more than 35 days get a known price too", async () => {
   assert.is((await balancesOf(street)).ann, 160n * 80_000n);
 });
 
-test("the arrears of a late reading are not traded", async () => {
-  const street = streetOf();
-  street.pass([{ ann: [700, 0] }], { ann: "unread" });
-  street.pass([{ ann: [300, 0], ben: [0, 1_000] }], { ann: "offline" });
-  assert.equal(await balancesOf(street), { ann: 80_000n, ben: -300_000n });
+/** Ann generates 5 kW and uses 2 kW. Ben and Cal together draw more than she has left. */
+const NOON = { ann: [1_250, 500], ben: [0, 600], cal: [0, 400] };
+
+/** Plays one interval of `NOON` for each entry of `absences`, which says how Ann is absent. */
+function noonWith(absences, changes = {}, genesis = {}) {
+  const street = streetOf(changes, genesis, { ...HOMES, cal: ["consumption"] });
+  for (const ann of absences) street.pass([NOON], { ann });
+  while (street.hasWaiting) street.pass([{}]);
+  return street;
+}
+
+/** Returns the energy on Ann's statement for the whole chain. */
+async function energyOfAnn(street) {
+  const keys = new Set([street.idOf("ann")]);
+  const blocks = await street.finalBlocks();
+  return statementOf({
+    period: { from: FIRST_INTERVAL, to: street.chain.state.nextInterval },
+    found: 0n,
+    lines: blocks.flatMap((block) => finalLines(block, keys)),
+    intervals: blocks.flatMap(({ body }) => body.intervals),
+    placed: blocks.flatMap(({ final }) => final?.positions ?? []),
+    keys,
+  }).energy;
+}
+
+const CARBON = { fee: 10_000n, carbon: testPolicy(FIRST_INTERVAL).carbon };
+
+// biome-ignore format: a row a case
+for (const [what, absences, changes, genesis] of [
+  ["misses one sample", ["unread", undefined]],
+  ["is unread for an hour", ["unread", "unread", "unread", undefined]],
+  ["misses one sample in a street with fees and a carbon premium", ["unread", undefined], CARBON],
+  ["misses one sample on an island", ["unread", undefined], {}, { mode: "islanded" }],
+  ["misses the sample before a late reading", ["unread", "offline"]],
+  ["misses the sample before its gateway is off", ["unread", "off", "off"]],
+])
+  test(`if an inverter ${what}, all amounts and the home's energy are as if it had been read`, async () => {
+    const street = noonWith(absences, changes, genesis);
+    const twin = noonWith(absences.map(() => undefined), changes, genesis);
+    assert.equal(await street.finalBalances(), twin.ledgerBalances());
+    assert.equal(await energyOfAnn(street), await energyOfAnn(twin));
+  });
+
+test("two homes whose inverters miss the same sample trade as if both had been read", async () => {
+  const homes = { ...HOMES, cal: ["generation", "consumption"] };
+  const flows = { ...NOON, cal: [300, 400] };
+  const [street, twin] = [{ ann: "unread", cal: "unread" }, {}].map((absent) => {
+    const one = streetOf({}, {}, homes);
+    one.pass([flows], absent);
+    one.pass([flows]);
+    return one;
+  });
+  assert.equal(await street.finalBalances(), twin.ledgerBalances());
+});
+
+test("arrears of more than an hour are not traded, whether their reading is timely or late", async () => {
+  for (const last of [undefined, "offline"])
+    assert.equal(await balancesOf(noonWith([...Array(4).fill("unread"), last])), {
+      ann: 5n * (100_000n - 150_000n),
+      ben: 5n * -180_000n,
+    });
+});
+
+test("arrears do not trade in an interval in which the neighbours were curtailed", async () => {
+  const street = streetOf({ feedInLimit: 100n }, {}, { ...HOMES, cal: ["generation", "consumption"] });
+  const flows = { cal: [2_000, 0], ben: [0, 1_000] };
+  repeat(street, 2, () => flows);
+  street.pass([{ ...flows, ...SALE }], { ann: "unread" });
+  street.pass([{ ...flows, ...SALE }]);
+  assert.is((await balancesOf(street)).ann, 2n * 80_000n);
 });
 
 test("a home does not evade its credit limit by being late", async () => {
