@@ -47,7 +47,7 @@ import { type PruningTimeModules, pruningTime } from "./pruningTime.ts";
 export type KeeperModules = ChainModules &
   Retention &
   Pick<PruningModules, "differences"> &
-  Pick<PruningTimeModules, "keepsCommunity"> & {
+  Pick<PruningTimeModules, "keepsCommunity" | "clock"> & {
     readonly enrolled: PruningModules["enrolled"];
     /** The store for statement archives. Without it, nothing is pruned. */
     readonly statements?: ArchiveStore;
@@ -105,7 +105,7 @@ export class LedgerKeeper {
 
   constructor(modules: KeeperModules) {
     this.#needed = new NeededPast(modules);
-    this.#present = () => pruningTime(modules, modules.ledger.state);
+    this.#present = () => pruningTime(modules, modules.ledger.state, this.#needed.awaitsSuccessors());
     this.#modules = { ...modules, leastKeptDays: () => this.#needed.leastKeptDays() };
   }
 

@@ -59,13 +59,33 @@ export class NeededPast {
 
   /** Returns the fewest days of blocks to keep, whatever the policy says. */
   leastKeptDays(): number {
-    const isFormerKeeper = !this.#isKeeper() && this.#awaitsSuccessors();
+    const isFormerKeeper = !this.#isKeeper() && this.awaitsSuccessors();
     return Math.max(isFormerKeeper ? BILLING_KEEP_DAYS : 0, this.leastFetchedDays());
   }
 
   /** Returns the fewest days of blocks to fetch. A former keeper only keeps what it has. */
   leastFetchedDays(): number {
     return Math.max(this.#isKeeper() ? BILLING_KEEP_DAYS : 0, this.#modules.leastKeptDays?.() ?? 0);
+  }
+
+  /** Returns true for a former keeper that may have one of the last two copies of a block. */
+  awaitsSuccessors(): boolean {
+    const { store, ledger, peers, transport } = this.#modules;
+    const { state } = ledger;
+    const former = this.#lastKeepersWithSelf();
+    if (former === undefined) return false;
+
+    // After a move, no neighbour answers any more, so the ledger must show that a copy stays in the street.
+    if (!this.#isMember()) {
+      const stays = (id: MemberId) => !this.#keys.includes(id) && !hasMovedOut(state, id);
+      return !former.some(stays) || (state.treasurer !== undefined && !stays(state.treasurer.gateway));
+    }
+
+    // A response is a few minutes old, so it may lack the newest blocks. A card that has died since is not connected.
+    const first = height(Math.max(1, store.base));
+    const last = height(Math.max(first, state.height - SNAPSHOT_EVERY));
+    const connected = transport.peers().flatMap((peer) => (peer.connected ? [peer.peerId] : []));
+    return !this.#otherKeepers().every((id) => connected.includes(id) && peers.holds(id, first, last));
   }
 
   /** Returns the peer ids of the keepers with which this gateway exchanges or compares old blocks. */
@@ -101,26 +121,6 @@ export class NeededPast {
   /** Returns the keepers of the newest stored state in which this household was one of them. */
   #lastKeepersWithSelf(): readonly MemberId[] | undefined {
     return [...this.#keepersAt.values()].find((keepers) => keepers.some((id) => this.#keys.includes(id)));
-  }
-
-  /** Returns true for a former keeper that may have one of the last two copies of a block. */
-  #awaitsSuccessors(): boolean {
-    const { store, ledger, peers, transport } = this.#modules;
-    const { state } = ledger;
-    const former = this.#lastKeepersWithSelf();
-    if (former === undefined) return false;
-
-    // After a move, no neighbour answers any more, so the ledger must show that a copy stays in the street.
-    if (!this.#isMember()) {
-      const stays = (id: MemberId) => !this.#keys.includes(id) && !hasMovedOut(state, id);
-      return !former.some(stays) || (state.treasurer !== undefined && !stays(state.treasurer.gateway));
-    }
-
-    // A response is a few minutes old, so it may lack the newest blocks. A card that has died since is not connected.
-    const first = height(Math.max(1, store.base));
-    const last = height(Math.max(first, state.height - SNAPSHOT_EVERY));
-    const connected = transport.peers().flatMap((peer) => (peer.connected ? [peer.peerId] : []));
-    return !this.#otherKeepers().every((id) => connected.includes(id) && peers.holds(id, first, last));
   }
 
   #otherKeepers(): readonly string[] {

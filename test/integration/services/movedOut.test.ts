@@ -21,13 +21,13 @@ const idOf = (name) => enrolledMember(enrolmentOf(name).body);
 const ENERGIES = { dep1: [700, 200], dep4: [0, 300] };
 
 /** Returns a street without a named treasurer that keeps 60 days, after five intervals. */
-async function runningStreet(gateways, options = {}) {
+async function runningStreet(gateways, options = {}, modules = {}) {
   const notes = Object.fromEntries([1, 2, 3, 4, 5].map((number) => [`dep${number}`, memoryClockNotes()]));
   const street = new MemoryStreet({
     gateways,
     ...options,
     policiesFrom: (from) => [signPolicy(testPolicy(from, { to: laterInterval(from, 9_000), keepDays: 60 }))],
-    moreModules: (name) => ({ clockNotes: notes[name] }),
+    moreModules: (name) => ({ ...modules, clockNotes: notes[name] }),
   });
   for (const { storeDisk } of street.gateways) storeDisk.statements = memoryStatements();
   // A restart builds the gateway's modules again, now with the archive.
@@ -37,8 +37,8 @@ async function runningStreet(gateways, options = {}) {
 }
 
 /** dep4 has been removed. Only dep4 and the cut-off member dep3 still run. */
-async function afterMove() {
-  const street = await runningStreet(4);
+async function afterMove(modules = {}) {
+  const street = await runningStreet(4, {}, modules);
   const content = { kind: "roster", change: { kind: "revoke", member: idOf("dep4") } };
   const signed = signTransaction(street.context, { signer: GRID_ADMIN, sequence: 1, content });
   await street.gateway("dep1").agent.governance.take(signed, "taken");
@@ -65,7 +65,6 @@ test("it is told that it has left, and keeps only its own part of the blocks and
     ["MEMBERSHIP_ENDED"],
   );
 
-  // No outage is long enough to need a confirmation of the clock.
   for (const days of [20, 20, 19]) assert.equal(await basesAfter(street, days), [0]);
   assert.equal(await basesAfter(street, 1), [ledger.height]);
 
@@ -164,38 +163,79 @@ test("a street that stood still for longer than its retention resumes, and two g
   assert.equal(street.gateway("dep1").storeDisk.blocks.slice(0, blocks.length), blocks);
 });
 
-test("a clock that has jumped ahead deletes nothing, whether the gateway was running or not", async () => {
+test("a gateway that has its removal prunes after a long time without power, and archives its statements", async () => {
   const street = await afterMove();
-  street.clock.stepWall(400 * DAY_MS);
-  await street.clock.advance(2 * KEEPER_CHECK_MS);
-  assert.is(street.gateway("dep4").storeDisk.base ?? 0, 0);
-  assert.equal(await basesAfter(street, 0), [0]);
+  const { agent, storeDisk } = street.gateway("dep4");
+  const { height } = (await agent.status()).ledger;
+  assert.equal(await basesAfter(street, 30), [0]);
+  assert.equal(await basesAfter(street, 31), [height]);
+
+  assert.ok(isReduced(storeDisk.blocks.at(-1).block));
+  assert.is(openArchive(street.context, await storeDisk.statements.archive(1)).value.closing.height, height);
   await street.stop();
 });
 
-test("the clock does not count on a gateway that has the accounts, until a home that stays has them", async () => {
+test("a clock that has jumped ahead deletes nothing of a member, whether the gateway was running or not", async () => {
+  const street = await afterMove();
+  street.clock.stepWall(400 * DAY_MS);
+  await street.clock.advance(2 * KEEPER_CHECK_MS);
+  assert.is(street.gateway("dep3").storeDisk.base ?? 0, 0);
+  assert.equal(await basesAfter(street, 0, ["dep3"]), [0]);
+  await street.stop();
+});
+
+test("a gateway that has left with the accounts prunes after 800 days, and only by a trusted clock", async () => {
+  const street = await afterMove({ leastKeptDays: () => 800 });
+  const { height } = (await street.gateway("dep4").agent.status()).ledger;
+  await street.stop();
+  street.clock.leapTo(street.clock.nowMs() + 799 * DAY_MS);
+  await street.confirmTime("dep4");
+  assert.equal(await basesAfter(street, 0), [0]);
+  assert.equal(await basesAfter(street, 30), [0]);
+
+  await street.confirmTime("dep4");
+  assert.equal(await basesAfter(street, 0), [height]);
+  await street.stop();
+});
+
+test("the less the street needs a gateway's blocks, the less its clock must be trusted", async () => {
   const street = await afterMove();
   const head = headStateOf(street.gateway("dep4").storeDisk);
   await street.stop();
-  const prunes = ({ self = "dep4", treasurer, points, ...more }) => {
-    const modules = { context: street.context, clock: street.clock, enrolled: { id: idOf(self) }, ...more };
-    const removed = [...head.roster.removed, idOf("dep2")];
-    const state = { ...head, roster: { ...head.roster, removed, points } };
-    return pruningTime(modules, { ...state, treasurer: treasurer && { gateway: idOf(treasurer) } }) !== null;
+  const nowMs = () => street.clock.nowMs();
+  const clocks = {
+    unset: { nowMs, trust: () => "unsynchronised", jump: () => null },
+    unconfirmed: { nowMs, trust: () => "unsynchronised", jump: () => ({ kind: "start", knownMs: 0 }) },
+    trusted: { nowMs, trust: () => "synchronised", jump: () => null },
   };
+  const countingClocks = ({ self, treasurer, points, awaitsSuccessors = false, ...more }) => {
+    const modules = { context: street.context, enrolled: { id: idOf(self) }, ...more };
+    const roster = { ...head.roster, removed: [...head.roster.removed, idOf("dep2")], points };
+    const state = { ...head, roster, treasurer: treasurer && { gateway: idOf(treasurer) } };
+    const counts = (name) =>
+      pruningTime({ ...modules, clock: clocks[name] }, state, awaitsSuccessors) !== null;
+    return Object.keys(clocks).filter(counts);
+  };
+  const member = { self: "dep3" };
+  const former = { self: "dep4" };
   const withBills = { leastKeptDays: () => 800 };
 
   const cases = [
-    [{}, true],
-    [{ self: "dep3" }, true],
-    [{ points: [{ gateway: idOf("dep4") }] }, false],
-    [{ treasurer: "dep4" }, false],
-    [{ keepsCommunity: () => true }, false],
-    [withBills, false],
-    [{ ...withBills, treasurer: "dep2" }, false],
-    [{ ...withBills, treasurer: "dep1" }, true],
+    [member, ["trusted"]],
+    [{ ...member, treasurer: "dep3" }, []],
+    [{ ...member, ...withBills }, []],
+    [{ ...member, ...withBills, treasurer: "dep2" }, []],
+    [{ ...member, ...withBills, treasurer: "dep1" }, ["trusted"]],
+    [former, ["unconfirmed", "trusted"]],
+    [{ ...former, ...withBills, treasurer: "dep1" }, ["unconfirmed", "trusted"]],
+    [{ ...former, awaitsSuccessors: true }, ["trusted"]],
+    [{ ...former, treasurer: "dep4" }, ["trusted"]],
+    [{ ...former, ...withBills }, ["trusted"]],
+    [{ ...former, ...withBills, treasurer: "dep2" }, ["trusted"]],
+    [{ ...former, points: [{ gateway: idOf("dep4") }] }, []],
+    [{ ...former, keepsCommunity: () => true }, []],
   ];
-  for (const [facts, expected] of cases) assert.is(prunes(facts), expected, JSON.stringify(facts));
+  for (const [facts, expected] of cases) assert.equal(countingClocks(facts), expected, JSON.stringify(facts));
 });
 
 test.run();
