@@ -50,7 +50,7 @@ export function householdModules(dependencies: HouseholdDependencies): Household
     sums: (boundaries) => queries.sums(boundaries),
     balance: () => queries.balance(),
     street: (period) => queries.street(period),
-    lines: (period) => queries.lines(period),
+    lines: (query) => queries.lines(query),
     proof: (ref) => queries.proof(ref),
   });
   return {

@@ -461,6 +461,34 @@ for (const [sharing, language, now, money] of [
     });
   });
 
+test("the reset leads a home that has left to its bills, and to a year's statement in one file", async () => {
+  const limits: unknown[] = [];
+  const lines: HouseholdApi["lines"] = (asked) => {
+    limits.push(asked.limit);
+    return FIGURES.lines(asked);
+  };
+  const act = async (tab: Tab) => {
+    const preview = { name: "oak-1", obstacle: null, doubts: [], unsentReadings: 0 };
+    await tab.page.route("**/v1/admin/reset", (route) => route.fulfill({ json: preview }));
+    await tab.page.route("**/page/v1/bills", (route) => route.fulfill({ json: BILLS }));
+    await tab.evaluate('location.hash = "#/admin/reset"');
+    await tab.press("Download your");
+    assert.is(await tab.evaluate("location.hash"), "#/money/year");
+    await tab.waitsFor("document.querySelector('.own-bills a[download]') !== null");
+
+    await tab.press("Download CSV");
+    await withTemporaryDirectory(async (directory) => {
+      const file = await tab.saveDownload(directory);
+      assert.match(basename(file), /^edso-\d{4}\.csv$/);
+      assert.is((await readFile(file, "utf8")).match(/^1-1-t\d,/gm)?.length, 3);
+    });
+    assert.equal(limits, [1_000]);
+  };
+  const first = { health: healthWith(["warning", "MEMBERSHIP_ENDED"]) };
+  const home = { first, agent: {}, figures: { ...FIGURES, lines }, act };
+  await withFakeHome(browser, { look: SMALL_PHONE, language: "en-GB", isOwner: true, ...home });
+});
+
 test.run();
 
 async function shows(tab: Tab, ...texts: readonly string[]): Promise<void> {

@@ -10,9 +10,12 @@ import type { RatesView } from "./rates.ts";
 
 /** A range of intervals `[from, to)`. */
 export type IntervalRange = { readonly from: number; readonly to: number };
+/** A page of statement lines ends with the block that reaches `limit` lines. */
+export type LinesQuery = IntervalRange & { readonly limit?: number | undefined };
 
 /** Enough for one period per day of a leap year. */
 const MAX_PERIODS = 366;
+const MAX_LINES = 1_000;
 const interval = z
   .string()
   .regex(/^\d{1,12}$/)
@@ -25,6 +28,21 @@ const INTERVAL_RANGE: UrlRequestFormat<IntervalRange> = {
   refusal: {
     code: "API_BAD_PERIOD",
     message: "from and to must be interval numbers, and to must not be less than from",
+  },
+};
+
+const LINES_QUERY: UrlRequestFormat<LinesQuery> = {
+  in: "url",
+  schema: z
+    .object({ from: interval, to: interval, limit: interval.optional() })
+    .refine(({ from, to, limit = 1 }) => from <= to && limit >= 1 && limit <= MAX_LINES),
+  write: ({ limit, ...range }) => ({
+    ...INTERVAL_RANGE.write(range),
+    ...(limit && { limit: String(limit) }),
+  }),
+  refusal: {
+    code: "API_BAD_PERIOD",
+    message: `${INTERVAL_RANGE.refusal.message}; limit must be from 1 to ${MAX_LINES}`,
   },
 };
 
@@ -97,10 +115,10 @@ export const HOUSEHOLD_ENDPOINTS = {
     asked: INTERVAL_RANGE,
     answer: jsonResponse("edso.household-street/1"),
   }),
-  lines: get<IntervalRange, LinesView>({
+  lines: get<LinesQuery, LinesView>({
     path: "/api/v1/household/lines",
     says: "Returns the latest statement lines of a period.",
-    asked: INTERVAL_RANGE,
+    asked: LINES_QUERY,
     answer: jsonResponse("edso.household-lines/1"),
   }),
   proof: get<LineRef, ProofView | null>({

@@ -12,7 +12,7 @@ import type {
   StreetView,
   SumsView,
 } from "../../api/household/accounts.ts";
-import type { IntervalRange } from "../../api/household/endpoints.ts";
+import type { IntervalRange, LinesQuery } from "../../api/household/endpoints.ts";
 import type { ForecastView } from "../../api/household/forecast.ts";
 import type { Bill } from "../../api/printed/bills.ts";
 import { LruCache } from "../../base/lruCache.ts";
@@ -150,8 +150,8 @@ export class LedgerQueries {
     });
   }
 
-  lines(period: IntervalRange): Promise<LinesView> {
-    return this.#inTurn((ledger, atMs) => ownLines(ledger, period, atMs));
+  lines(query: LinesQuery): Promise<LinesView> {
+    return this.#inTurn((ledger, atMs) => ownLines(ledger, query, atMs));
   }
 
   proof(ref: LineRef): Promise<ProofView | null> {

@@ -1,7 +1,7 @@
 /** Lists the household's statement lines and builds the proof of a line. */
 
 import type { LinesView, LineView, ProofView } from "../../api/household/accounts.ts";
-import type { IntervalRange } from "../../api/household/endpoints.ts";
+import type { LinesQuery } from "../../api/household/endpoints.ts";
 import { toHex } from "../../core/bytes.ts";
 import type { Difference, FinalBlock } from "../../core/ledger/reports/difference.ts";
 import {
@@ -17,7 +17,7 @@ import { lateEntryAt, lateView } from "./lateFacts.ts";
 import { lineFacts, lineFigures, metersOf } from "./lineFacts.ts";
 import type { LedgerApi, OwnLedger } from "./ownLedger.ts";
 
-/** A response ends with the block that reaches this many lines, which is more than fit on a screen. */
+/** The default size of a page, which is more than fits on a screen. */
 const ENOUGH_LINES = 24;
 
 /**
@@ -27,13 +27,13 @@ const ENOUGH_LINES = 24;
  */
 export async function ownLines(
   ledger: OwnLedger,
-  period: IntervalRange,
+  { limit = ENOUGH_LINES, ...period }: LinesQuery,
   untilMs: number,
 ): Promise<LinesView> {
   const from = Math.max(period.from, ledger.context.genesis.firstInterval);
   const lines: LineView[] = [];
   let to = Math.min(period.to, ledger.end);
-  while (to > from && lines.length < ENOUGH_LINES && performance.now() < untilMs) {
+  while (to > from && lines.length < limit && performance.now() < untilMs) {
     const { filtered } = await ledger.entryFrom(to - 1);
     const ofLedger = filteredBlockLines(filtered, ledger.keys, ledger.streetHistory);
     const found = [...ofLedger, ...ownDifferences(filtered.block, ledger)].filter(

@@ -40,7 +40,7 @@ export function Reset(props: ResetPreview & { onRequested(setupCode: string): vo
       ) : (
         <Form onSubmit={submit}>
           <p class="warning">{reset.final}</p>
-          <LinkButton kind="link" href="#/data" text={reset.download} />
+          <LinkButton kind="link" href="#/money/year" text={reset.download} />
           {doubts.map((doubt) => (
             <div class="notice caution">
               <p>{reset.doubts[doubt].text(unsentReadings)}</p>

@@ -12,13 +12,15 @@ import { type Street, startOf } from "./calendar.ts";
 import { laterTexts } from "./laterTexts.ts";
 import { t } from "./messages.ts";
 
-export type CsvPeriod = IntervalRange & { readonly unit: "day" | "month" };
+export type CsvPeriod = IntervalRange & { readonly unit: keyof typeof DATE_LENGTHS };
 type OnProgress = (share: number) => void;
 type Words = Readonly<{ kind: string; reason: string | null; cause: string | undefined }>;
 
 /** How long the file's URL stays valid, so that the browser has time to download it. */
 const OFFERED_MS = 60_000;
-const DATE_LENGTHS = { day: "2027-01-31".length, month: "2027-01".length };
+const DATE_LENGTHS = { day: "2027-01-31".length, month: "2027-01".length, year: "2027".length };
+/** The largest page that the API allows. */
+const PAGE_LINES = 1_000;
 
 /** @param onProgress receives the share of the period that has been fetched */
 export async function downloadCsv(
@@ -68,7 +70,7 @@ async function allLines(
 ): Promise<readonly LineView[] | null> {
   const lines: LineView[] = [];
   for (let before: number | null = to; before !== null;) {
-    const endpoint: string = `lines?from=${from}&to=${before}`;
+    const endpoint: string = `lines?from=${from}&to=${before}&limit=${PAGE_LINES}`;
     const answer = await askHousehold<LinesView>(endpoint);
     if (answer.kind !== "done") return null;
     lines.push(...answer.value.lines);

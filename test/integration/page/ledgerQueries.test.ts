@@ -2,11 +2,13 @@
 import { execFileSync } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { mock } from "node:test";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openStore } from "../../../agent/adapters/store/levelStore.ts";
 import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts";
 import type { LineView, PeriodSums, ProofView } from "../../../agent/api/household/accounts.ts";
+import { HOUSEHOLD_ENDPOINTS } from "../../../agent/api/household/endpoints.ts";
 import { LedgerQueries } from "../../../agent/app/statements/ledgerQueries.ts";
 import type { LedgerApi } from "../../../agent/app/statements/ownLedger.ts";
 import { readGenesisFile } from "../../../agent/config/stored/genesisFile.ts";
@@ -108,6 +110,25 @@ test("the lines are those of the statement, and each passes the browser's check"
       assert.equal(failed((await queries.proof(parseLineRef(reference)!))!), [], reference);
     for (const other of ["512-491408-r0", "999-491408-r3", "0-0-t0"])
       assert.is(await queries.proof(parseLineRef(other)!), null);
+  }));
+
+test("a download gets the same lines in larger pages", () =>
+  withBooks(async ({ open, rows }) => {
+    const { asked } = HOUSEHOLD_ENDPOINTS.lines;
+    assert.ok(asked.in === "url");
+    const read = (limit: string) => asked.schema.safeParse({ from: "0", to: "1000000000", limit });
+    assert.equal([read("0").success, read("1001").success], [false, false]);
+
+    // A slow computer would otherwise end the page at the end of its time slice.
+    const now = mock.method(performance, "now", () => 0);
+    const { lines, before } = await open()
+      .lines(read("1000").data!)
+      .finally(() => now.mock.restore());
+    assert.is(before, null);
+    assert.equal(
+      lines.map(({ reference }) => reference).reverse(),
+      rows.map((row) => row[REFERENCE]),
+    );
   }));
 
 test("the check finds a changed line, counter, frame, path and vote", () =>

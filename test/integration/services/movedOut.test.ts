@@ -10,12 +10,14 @@ import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import { DAY_MS, HOUR_MS } from "../../../agent/core/units.ts";
 import { KEEPER_CHECK_MS } from "../../../agent/services/duties/ledgerKeeper.ts";
 import { pruningTime } from "../../../agent/services/duties/pruningTime.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { memoryClockNotes } from "../../support/fakes/memoryClockNotes.ts";
 import { memoryStatements } from "../../support/fakes/memoryStatements.ts";
 import { signTransaction } from "../../support/ledger/chainBuilder.ts";
 import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
 import { headStateOf } from "../../support/streets/agedStreet.ts";
 import { enrolmentOf, MemoryStreet } from "../../support/streets/memoryStreet.ts";
+import { TotalsGateway } from "../../support/streets/totalsStreet.ts";
 
 const idOf = (name) => enrolledMember(enrolmentOf(name).body);
 const ENERGIES = { dep1: [700, 200], dep4: [0, 300] };
@@ -163,15 +165,25 @@ test("a street that stood still for longer than its retention resumes, and two g
   assert.equal(street.gateway("dep1").storeDisk.blocks.slice(0, blocks.length), blocks);
 });
 
-test("a gateway that has its removal prunes after a long time without power, and archives its statements", async () => {
+test("a gateway that has its removal prunes after a long time without power, and keeps its statement", async () => {
   const street = await afterMove();
   const { agent, storeDisk } = street.gateway("dep4");
   const { height } = (await agent.status()).ledger;
+  const statement = () =>
+    withTemporaryDirectory(async (data) => {
+      const queries = new TotalsGateway({ context: street.context, disk: storeDisk }, data, "dep4").queries(
+        () => ({}),
+      );
+      const { lines } = await queries.lines({ from: 0, to: 1e9, limit: 1_000 });
+      return { lines, sums: await queries.sums([0, 1e9]) };
+    });
+  const before = await statement();
   assert.equal(await basesAfter(street, 30), [0]);
   assert.equal(await basesAfter(street, 31), [height]);
 
   assert.ok(isReduced(storeDisk.blocks.at(-1).block));
-  assert.is(openArchive(street.context, await storeDisk.statements.archive(1)).value.closing.height, height);
+  assert.ok(before.lines.length > 0);
+  assert.equal(await statement(), before);
   await street.stop();
 });
 

@@ -152,7 +152,7 @@ export const de: typeof en = {
       member: "Dieser Haushalt ist noch Mitglied, und seine Messwerte werden noch abgerechnet. Bitten Sie die Verwaltung, zuerst den Auszug zu signieren, und lassen Sie das Gateway eingeschaltet.",
     },
     final: "Die Schlüssel, die Einstellungen, das Passwort und die Daten des Haushalts werden gelöscht. Das lässt sich nicht rückgängig machen. Sein Konto bei der Gemeinschaft bleibt bestehen.",
-    download: "Vorher Ihre Daten herunterladen",
+    download: "Vorher Ihre Rechnungen und die Abrechnung jedes Jahres herunterladen",
     doubts: {
       membership: { text: (readings) => `Dieses Gateway erreicht keinen Nachbarn und sieht daher nicht, ob die Mitgliedschaft beendet ist. Nicht übermittelte Messwerte: ${readings}. Hat die Verwaltung keine Zählerstände eingegeben, verbinden Sie das Gateway zuerst wieder.`, label: "Die Liste der Verwaltung zeigt diesen Haushalt als ausgezogen" },
       accounts: { text: () => "Nach seinem Kenntnisstand führt dieses Gateway die Kasse, mit den ausgestellten Rechnungen und den Bankverbindungen.", label: "Ein anderes Gateway hat die Kasse übernommen" },

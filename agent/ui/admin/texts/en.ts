@@ -155,7 +155,7 @@ export const en = {
       member: "This home is still a member, and its readings are still being settled. Ask the administrator to move it out first, and leave the gateway on.",
     },
     final: "The keys, the settings, the password and the household’s data are deleted. You cannot undo this. The household’s account stays on the street’s ledger.",
-    download: "Download your data first",
+    download: "Download your bills and each year’s statement first",
     doubts: {
       membership: { text: (readings: number) => `This gateway reaches no neighbour, so it cannot see whether the membership has ended. Readings that it has not delivered: ${readings}. Unless the administrator has entered closing readings, reconnect the gateway first.`, label: "The administrator’s list shows this home as moved out" },
       accounts: { text: (_readings: number) => "As far as this gateway knows, it keeps the accounts, with the issued bills and the bank details.", label: "Another gateway has taken the accounts over" },

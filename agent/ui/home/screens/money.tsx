@@ -140,8 +140,7 @@ function Statement({ isLead, billsKey, children, ...props }: StatementProps): VN
         <Balance live={live} billsKey={billsKey} isLead={false} />
         {children}
         <Breakdown {...rounded} sums={sums}>
-          {/* A year has too many lines to fetch page by page. */}
-          {unit !== "year" && <CsvButton live={live} {...range} unit={unit === "day" ? unit : "month"} />}
+          <CsvButton live={live} {...range} unit={unit === "week" ? "day" : unit} />
         </Breakdown>
       </div>
       <div class="stack">{unit === "day" ? <Lines live={live} {...range} /> : <Subtotals {...props} />}</div>
