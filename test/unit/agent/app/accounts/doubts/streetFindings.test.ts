@@ -458,7 +458,11 @@ const LATE_PURCHASES = {
 /** The ledger has forgotten the first prices of these 40 days, so only the final settlement pays for their energy. */
 const [UNPAID] = withArrears(1_000_000n).blocks.at(-1).adjustments;
 const PAID = { given: 1_000_000n, soldWh: 1_000_000n, soldAmount: 100_000_000n };
+const RESPONSE = lateReading(days(43, 44), UNPAID).signed;
+// With registers, the days before it would be a gap, because they have no invented readings.
+RESPONSE.reading.content = { ...measuredFrom([0n, 0n], [1_000_000, 0]), meters: [] };
 const OLD_ARREARS = {
+  readings: [RESPONSE],
   adjustments: [{ ...UNPAID, prices: { consumed: 0n, generated: 0n }, amount: 0n }],
   final: { differences: [difference("remainder", "correction", 43, 43, -10_000, PAID)] },
 };
