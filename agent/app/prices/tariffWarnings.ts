@@ -9,7 +9,7 @@ import { zoneFault } from "../../core/market/biddingZones.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import { sortedByStart } from "../../core/market/policy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
-import type { Policy } from "../../core/membership/policy.ts";
+import { NO_CREDIT_LIMIT, type Policy } from "../../core/membership/policy.ts";
 import { choiceOf, isCommunity, sharingOf } from "../../core/membership/sharing.ts";
 import {
   type PolicyTariff,
@@ -112,7 +112,10 @@ export function followerWarnings({ to }: Policy, { deployed }: TariffStreet): re
 }
 
 /** Returns the warnings about a policy that changes what a street's balances mean. */
-export function moneyWarnings({ tariff, from }: Policy, street: TariffStreet): readonly TariffWarning[] {
+export function moneyWarnings(
+  { tariff, from, creditLimit }: Policy,
+  street: TariffStreet,
+): readonly TariffWarning[] {
   const before = policyBefore(street, from);
   if (tariff === undefined || before === undefined) return [];
 
@@ -131,7 +134,7 @@ export function moneyWarnings({ tariff, from }: Policy, street: TariffStreet): r
     isCommunity(choiceOf(before.tariff)) &&
       !isCommunity(choiceOf(tariff)) && {
         kind: "ends-community",
-        says: "The balances still include the community's trades, which nobody paid on the ledger. Set a credit limit only after you have booked a payment for the next bills, which corrects them.",
+        says: communityEndText(creditLimit),
       },
     sortedByStart(street.deployed.map((policy) => ({ policy }))).some(
       (one) => one.from > from && ![before.tariff, tariff].map(choiceOf).includes(choiceOf(one.tariff)),
@@ -142,6 +145,14 @@ export function moneyWarnings({ tariff, from }: Policy, street: TariffStreet): r
   ];
 
   return warnings.filter((warning) => warning !== false);
+}
+
+function communityEndText(creditLimit: bigint): string {
+  const advice =
+    creditLimit === NO_CREDIT_LIMIT
+      ? "Set a credit limit only after you have booked a payment for the next bills, which corrects them."
+      : "They count towards this credit limit until you book a payment for the next bills, so name one above every home's debt.";
+  return `The balances still include the community's trades, which nobody paid on the ledger. ${advice}`;
 }
 
 /** Returns the policy that applies in an interval, or else the first scheduled one. */

@@ -5,6 +5,7 @@ import type { AccountsView, PoliciesView, PolicyView } from "../../api/money.ts"
 import { CODES } from "../../codes/codes.ts";
 import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
 import { coinsText, unitName } from "../../core/market/coins.ts";
+import { NO_CREDIT_LIMIT } from "../../core/membership/policy.ts";
 import type { BaseDependencies, CliDependencies } from "../shared/dependencies.ts";
 import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
 import { agentOf } from "../shared/options/gatewayOption.ts";
@@ -110,7 +111,7 @@ function policyText(policy: PolicyView, view: PoliciesView): string {
       ? [`  bylaws   override the policy within its limits: ${view.bylaws}`]
       : []),
     `  feed-in  ${policy.feedInLimitWh === null ? "no limit" : `at most ${policy.feedInLimitWh} Wh per interval for the whole street`}`,
-    `  credit   limit ${coinsText(policy.creditLimit)}${policy.creditLimits.map(({ member, limit }) => `; ${member} ${coinsText(limit)}`).join("")}`,
+    `  credit   ${policy.creditLimit === `${NO_CREDIT_LIMIT}` ? "no limit" : `limit ${coinsText(policy.creditLimit)}`}${policy.creditLimits.map(({ member, limit }) => `; ${member} ${coinsText(limit)}`).join("")}`,
     `  supplier ${policy.supplierFuel}`,
     `  mix      ${policy.mixTarget.map(({ fuel, permille }) => `${fuel} ${permille / 10} %`).join(", ") || "no target"}${policy.reachMix ? "; the market follows this target" : ""}`,
     `  carbon   ${coinsText(policy.carbon.rate)} per kg; ${policy.carbon.grams.map(({ fuel, gramsPerKwh }) => `${fuel} ${gramsPerKwh} g/kWh`).join(", ") || "no emission factors"}`,

@@ -294,7 +294,7 @@ test("a community has no credit limit, keeps its answer, and refuses terms that 
     assert.equal([sharing, networkCharge], ["registered", "130000"]);
     assert.match(
       (await set(office, "--sharing joint --from 2026-02-01")).out,
-      /none +800 EUR.*community's trades/s,
+      /credit limit +none( +none)?\n.*community's\s+trades.*only\s+after/s,
     );
     assert.match(
       (await set(office, "--fee 1ct --cancel-scheduled", { answers: "n" })).out,
