@@ -73,12 +73,11 @@ export function unreadGenerationOf(
   if (basis === undefined || basis.since >= (isGap ? outage.from : outage.to - 1)) return [];
 
   const time = { from: basis.since, to: outage.to };
-  const wh = isGap ? generated : generated - basis.met;
-  if (isSpread(time.from, time.to - 1, intervalMs)) return untradedShares(block, member, { ...time, wh });
+  if (isSpread(time.from, time.to - 1, intervalMs)) return untradedShares(block, member, time);
 
   const price = finalPrice(block, member, time) ?? (policyVersion === null ? null : prices.generated);
   const known = { ...(isGap && { nettedFrom: outage.from }), ...(price !== null && { price }) };
-  return [{ ...time, wh, ...known }];
+  return [{ ...time, wh: isGap ? generated : generated - basis.met, ...known }];
 }
 
 /** @param lates the owner's late readings, each with the interval in which the ledger has settled it */
@@ -158,22 +157,15 @@ function realPurchase(bought: Charged | undefined, generated: Charged | undefine
 }
 
 /** Returns the shares of spread generation that the final settlement has not traded. The others need no correction. */
-function untradedShares(
-  { final }: FinalBlock,
-  member: MemberId,
-  { from, to, wh }: UnreadGeneration,
-): readonly UnreadGeneration[] {
+function untradedShares({ final }: FinalBlock, member: MemberId, time: Span): readonly UnreadGeneration[] {
   const sales = (final?.differences ?? []).filter(
     (one) =>
-      one.member === member &&
-      one.cause === "untraded" &&
-      one.given > 0n &&
-      isWithin({ from, to }, one.interval),
+      one.member === member && one.cause === "untraded" && one.given > 0n && isWithin(time, one.interval),
   );
   return [...new Map(sales.map((one) => [one.interval, one]))].map(([at, { given, amount, direct }]) => ({
     from: at,
     to: at + 1,
-    wh: wh / BigInt(to - from),
+    wh: given,
     ...(direct === undefined && { price: (amount * WH_PER_KWH) / given }),
   }));
 }
@@ -247,11 +239,12 @@ function spread(
 function withoutHoles(known: readonly (bigint | null)[]): readonly bigint[] {
   if (!known.some(Boolean)) return known.map(() => 1n);
 
-  return known.map((own, at) => {
-    const before = known.findLast((one, place) => place < at && one !== null);
-    const after = known.find((one, place) => place > at && one !== null);
-    return own ?? least(before ?? after ?? 0n, after ?? before ?? 0n);
-  });
+  const latest = (values: readonly (bigint | null)[]) => {
+    let last: bigint | null = null;
+    return values.map((one) => (last = one ?? last));
+  };
+  const after = latest(known.toReversed()).reverse();
+  return latest(known).map((before, at) => least(before ?? after[at] ?? 0n, after[at] ?? before ?? 0n));
 }
 
 /** Takes back the purchase and the sale of the own use. They are two doubts, because their tax rates can differ. */

@@ -24,6 +24,8 @@ export type LatePosition = MemberPosition & {
   readonly height: Height;
   readonly fuels: FuelAmounts;
   readonly isTraded: boolean;
+  /** True if it includes a share of an unread generator's energy. */
+  readonly hasArrears?: boolean;
   /** True if the member had reached its credit limit when its reading arrived. */
   readonly isIneligible: boolean;
   /** The generation that never passed the home's grid meter, or null if the interval was not measured. */

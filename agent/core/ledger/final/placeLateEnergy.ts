@@ -93,13 +93,14 @@ export function placeLateEnergy(
   const keptWh = isMeasured && arrears === 0n ? keptInHome(enrolled, content, timed) : null;
 
   const placed: Placed[] = [];
-  for (let interval = arrears > 0n ? since : from; interval <= to; interval = intervalIndex(interval + 1)) {
+  const start = arrears > 0n ? startOfArrears(closed, arrival) : from;
+  for (let interval = start; interval <= to; interval = intervalIndex(interval + 1)) {
     const share = (total: bigint, first: number) => {
       const upTo = (end: number) => (total * BigInt(Math.max(0, end - first))) / BigInt(to + 1 - first);
       return wh(upTo(interval + 1) - upTo(interval));
     };
     const own = share(timed.generated, from);
-    const unread = share(arrears, since);
+    const unread = share(arrears, start);
     const ownFuels = isMeasured && own > 0n ? fuels : excessByFuel(own, fuels);
     const position = positionIn(closed, arrival, interval, {
       generated: wh(own + unread),
@@ -107,10 +108,19 @@ export function placeLateEnergy(
       fuels: joinedFuels([ownFuels, excessByFuel(unread, unreadFuels)]),
       keptWh,
     });
-    if (position !== null) placed.push({ interval, position });
+    if (position !== null) placed.push({ interval, position: { ...position, hasArrears: arrears > 0n } });
   }
 
   return { placed, remainder };
+}
+
+/** The unread-since interval lasts until a generator is read twice in a row, so earlier arrears may cover some of it. */
+function startOfArrears(closed: ClosedIntervals, { member, since, from }: Arrival): IntervalIndex {
+  const isCovered = (at: number) =>
+    closedAt(closed, at)?.late.some((one) => one.member === member && one.hasArrears);
+  let start = from;
+  while (start > since && !isCovered(start - 1)) start = intervalIndex(start - 1);
+  return start;
 }
 
 /** Arrears are part of a correction's generation, but they may have been made in earlier intervals. */

@@ -190,6 +190,7 @@ const CARBON = { fee: 10_000n, carbon: testPolicy(FIRST_INTERVAL).carbon };
 // biome-ignore format: a row a case
 for (const [what, absences, changes, genesis] of [
   ["misses one sample", ["unread", undefined]],
+  ["misses every second sample", ["unread", undefined, "unread", undefined]],
   ["is unread for an hour", ["unread", "unread", "unread", undefined]],
   ["misses one sample in a street with fees and a carbon premium", ["unread", undefined], CARBON],
   ["misses one sample on an island", ["unread", undefined], {}, { mode: "islanded" }],
