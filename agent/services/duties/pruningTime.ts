@@ -13,13 +13,13 @@ import type { RosterMember } from "../../core/membership/roster.ts";
 import { intervalAt } from "../../core/metering/interval.ts";
 import type { IntervalIndex } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
-import type { GuardedClock } from "../time/guardedClock.ts";
 
 /** The dependencies of {@link pruningTime}. `leastKeptDays` says what the gateway's own files ask for. */
 export type PruningTimeModules = Pick<Retention, "leastKeptDays"> & {
   readonly context: Pick<LedgerContext, "genesis">;
   readonly enrolled: Pick<RosterMember, "id">;
-  readonly clock: Pick<Clock, "nowMs" | "trust"> & Partial<Pick<GuardedClock, "jump">>;
+  /** `jump` returns the jump for which the clock awaits a confirmation, or null. */
+  readonly clock: Pick<Clock, "nowMs" | "trust"> & { jump?(): object | null };
   /** Returns true while the gateway keeps a registered community's accounts. */
   readonly keepsCommunity?: () => boolean;
 };
