@@ -151,7 +151,10 @@ export const accountRequest = z.object({ account: key });
 export const historyRequest = z.object({ count: z.int().min(1).max(MAX_HISTORY_ENTRIES) });
 export const rowsRequest = historyRequest.extend({ isAll: z.boolean() });
 /** The number is saved only with the `next` number of its preview, which the treasurer has confirmed. */
-export const lastBillRequest = z.object({ lastBill: z.string().min(1).max(32), next: z.string().optional() });
+export const lastBillRequest = z.object({
+  lastBill: z.string().min(1).max(32),
+  next: z.string().max(32).optional(),
+});
 export const mailTestRequest = z.object({ to: z.string().max(254).optional() });
 export const batchRequest = z.object({ id: key });
 
