@@ -148,7 +148,7 @@ export function meteredMeter({ line, meter: config }: PlacedMeter, logger: Logge
   const { kind, meter } = meterOn(line, config);
   const { id: definition, status } = kind;
   if (status === "experimental") logger.warn("meter.definition-experimental", { definition, unitId });
-  const { serial, generationBehind } = config;
+  const { serial, invert, generationBehind } = config;
   return {
     role,
     definition,
@@ -156,6 +156,7 @@ export function meteredMeter({ line, meter: config }: PlacedMeter, logger: Logge
     serial,
     isUtility: isUtilityMeter(config.definition),
     isAlwaysOn: !isDefinitionFile(config.definition ?? "") && !isReadFromInverter(definition),
+    invert,
     generationBehind,
     port: line.path,
     ...(line instanceof TelegramLine && !line.definition.isAsked && { telegramTimeoutMs: line.timeoutMs }),

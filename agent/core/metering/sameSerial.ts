@@ -25,6 +25,11 @@ export function isSerialOfDevice(enrolled: string, reported: string): boolean {
   );
 }
 
+/** Returns true if two enrolled serial numbers belong to the same device. */
+export function areOfOneDevice(left: string, right: string): boolean {
+  return isSerialOfDevice(left, right.replace(PART, "")) || isSerialOfDevice(right, left.replace(PART, ""));
+}
+
 /** Returns the serial number under which the second, third or later meter of one device is enrolled. */
 export function serialOfPart(serial: string, part: number): string {
   const suffix = `#${part}`;

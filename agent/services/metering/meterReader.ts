@@ -33,6 +33,8 @@ export type MeteredMeter = {
   readonly isUtility?: boolean;
   /** True for a meter that runs on mains power. An inverter or a custom device may switch off at night. */
   readonly isAlwaysOn?: boolean;
+  /** The `invert` setting from the configuration, which `meter` already applies. */
+  readonly invert?: boolean;
   /** The `generationBehind` setting from the configuration. */
   readonly generationBehind?: boolean | undefined;
   /** The configured port of its bus. */

@@ -26,6 +26,7 @@ import { HOUR_MS } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
 import type { Logger } from "../../ports/logger.ts";
+import { exchangedTime, isSameDirection, type MeterDirection } from "./meterDirections.ts";
 import type { MeteredMeter } from "./meterReader.ts";
 import type { Withdrawal } from "./misdated.ts";
 import {
@@ -70,6 +71,8 @@ export class MeterRecords {
   readonly #turns = new Turns();
   #losses: readonly CounterMismatch[] = [];
   #excesses: readonly CounterMismatch[] = [];
+  #directions: readonly MeterDirection[] = [];
+  #exchanged: readonly CounterMismatch[] = [];
   /** The records as an earlier run has left them. */
   #stored: readonly MeterRecord[] = [];
   #dropped: readonly DroppedGap[] = [];
@@ -90,6 +93,8 @@ export class MeterRecords {
     if (bytes && !stored) logger.warn("meter.records-damaged", { bytes: bytes.length });
     this.#losses = stored?.losses ?? [];
     this.#excesses = stored?.excesses ?? [];
+    this.#directions = stored?.directions ?? [];
+    this.#exchanged = stored?.exchanged ?? [];
     this.#dropped = stored?.dropped ?? [];
     this.#withdrawals = stored?.withdrawals ?? [];
     const records = stored?.meters ?? [];
@@ -137,6 +142,7 @@ export class MeterRecords {
   ): Promise<void> {
     const lossesBefore = this.#losses;
     const excessesBefore = this.#excesses;
+    const directionsBefore = this.#directions;
     let isDue = this.#modules.clock.monotonicMs() - this.#writtenAtMs >= WRITE_EVERY_MS;
     for (const [meter, metered] of meters.entries()) {
       const { point = null, role } = metered;
@@ -152,6 +158,12 @@ export class MeterRecords {
       else if (isSwapped) this.#records.delete(keyOf(point, meter));
       else continue;
       this.#hasUnwritten = true;
+
+      // A silent meter keeps its earlier observations, which say nothing about its present direction.
+      if (record && role === "grid" && record.observed.at !== before?.observed.at)
+        this.#noteDirection(record, metered.invert === true);
+
+      isDue ||= this.#directions !== directionsBefore;
       isDue ||= stateOf(before) !== stateOf(record) || isSwapped || finding?.isNewBase === true;
       // After a power cut, a record from before a step back of the clock would leave too little time for the energy.
       isDue ||= (observed?.at ?? Infinity) < (before?.observed.at ?? 0);
@@ -207,7 +219,7 @@ export class MeterRecords {
     return this.#writeChange();
   }
 
-  /** Returns the losses and the excesses, followed by the counters that stand still. */
+  /** Returns the losses, the excesses and the times of corrected directions, followed by the counters that stand still. */
   mismatches(): readonly CounterMismatch[] {
     const standing = [...this.#records.values()].flatMap((record) => {
       const missed = standstillOf(record.observed, record.role);
@@ -217,6 +229,7 @@ export class MeterRecords {
     return [
       ...losses.filter(({ implied }) => implied.importWh + implied.exportWh >= LEAST_LOSS_WH),
       ...this.#excesses,
+      ...this.#exchanged,
       ...standing,
     ];
   }
@@ -257,6 +270,20 @@ export class MeterRecords {
       this.#excesses = joinedLosses([...this.#excesses, excess]).slice(-MAX_LOSSES);
     }
     return { ...record, histories };
+  }
+
+  /** Keeps the direction in which a grid meter was just read, and lists the time of an earlier one. */
+  #noteDirection({ point, meter, role, serial, observed }: MeterRecord, invert: boolean): void {
+    const now = { point, meter, role, serial, invert, since: observed.at };
+    const before = this.#directions.find((one) => one.point === point && one.meter === meter);
+
+    // A start in the future comes from a clock that was wrong.
+    if (before && isSameDirection(before, now) && before.since <= now.since) return;
+    this.#directions = [...this.#directions.filter((one) => one !== before), now];
+
+    const others = [...this.mismatches(), ...(this.#balances?.mismatches() ?? [])];
+    const exchanged = before && exchangedTime(before, now, others, this.#modules.context.genesis.intervalMs);
+    if (exchanged) this.#exchanged = [...this.#exchanged, exchanged].slice(-MAX_LOSSES);
   }
 
   /** A meter that is replaced while it stands still never catches up. */
@@ -320,6 +347,8 @@ export class MeterRecords {
         meters: [...this.#records.values()],
         losses: this.#losses,
         excesses: this.#excesses,
+        directions: this.#directions,
+        exchanged: this.#exchanged,
         dropped: this.#dropped,
         withdrawals: this.#withdrawals,
       });

@@ -1,12 +1,13 @@
 /**
  * Encodes and decodes `meter-records.json`, which holds each meter's observations, the losses and excesses of energy,
- * the dropped gaps and the withdrawals of readings.
+ * the grid meters' directions, the dropped gaps and the withdrawals of readings.
  */
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import type { IntervalRun } from "../../core/metering/droppedGaps.ts";
 import type { RegisterHistory } from "../../core/metering/gapAdvance.ts";
 import { HOURS_PER_DAY, type Observations } from "../../core/metering/observations.ts";
 import type { GeneratorBaseline } from "../../core/metering/uncountedEnergy.ts";
+import type { MeterDirection } from "./meterDirections.ts";
 import type { Withdrawal } from "./misdated.ts";
 import {
   ENERGIES,
@@ -40,6 +41,9 @@ export type StoredRecords = {
   readonly losses: readonly CounterMismatch[];
   /** These are stored apart, because release 0.5.0 would take a loss of this kind for damage. */
   readonly excesses?: readonly CounterMismatch[];
+  readonly directions?: readonly MeterDirection[];
+  /** The times of the directions that were corrected. */
+  readonly exchanged?: readonly CounterMismatch[];
   readonly dropped?: readonly DroppedGap[];
   readonly withdrawals?: readonly Withdrawal[];
 };
@@ -102,6 +106,8 @@ const isStored = object({
   ),
   losses: amountsOf("uncounted"),
   excesses: optional(amountsOf("overcounted")),
+  directions: optional(listOf(object({ ...METER, invert: isFlag, since: isWhole }))),
+  exchanged: optional(amountsOf("exchanged")),
   dropped: optional(listOf(object({ point: orNull(isText) }, "from to noticedAtMs"), MAX_LOSSES)),
   withdrawals: optional(listOf(object({}, "from sequence"))),
 });

@@ -71,6 +71,8 @@ export type HandMeter = {
   isUtility: boolean;
   isAlwaysOn?: boolean;
   definition?: string;
+  /** Only the setting. The test exchanges the registers itself. */
+  invert?: boolean;
   generationBehind?: boolean;
   isSilent: boolean;
   delayMs: number;
@@ -202,6 +204,7 @@ export class MeteredStreet {
       role: hand.role,
       definition: hand.definition ?? "hand",
       isAlwaysOn: hand.isAlwaysOn ?? false,
+      invert: hand.invert ?? false,
       generationBehind: hand.generationBehind,
       unitId,
       meter: hand.driver ?? meterOf(hand, clock),

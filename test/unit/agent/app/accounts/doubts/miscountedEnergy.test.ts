@@ -8,6 +8,7 @@ import { mismatchReportsFile } from "../../../../../../agent/config/stored/misma
 import { periodsToReport } from "../../../../../../agent/core/metering/mismatchPeriods.ts";
 import { DAY_MS } from "../../../../../../agent/core/units.ts";
 import { withReports } from "../../../../../../agent/core/wire/mismatchReports.ts";
+import { exchangedTime } from "../../../../../../agent/services/metering/meterDirections.ts";
 import { adjustmentOf } from "../../../../../support/accounts/inventedAccounting.ts";
 import {
   correction,
@@ -110,6 +111,15 @@ test("a neighbour is credited only for what it needed, and a small amount needs 
 test("a wrong import counter does not change the feed-in", async () => {
   const { cents } = await billed(dayWith({ imported: 40, exported: 50 }), [reportOf("importWh", 4)]);
   assert.equal(cents, [10 * 32 - 50 * 8]);
+});
+
+test("consumption that was read as feed-in is billed once the meter's direction is corrected", async () => {
+  const before = { point: null, meter: 0, role: "grid", serial: "1", invert: false, since: day(1) };
+  const exchanged = exchangedTime(before, { ...before, invert: true, since: day(2) }, [], DAY_MS);
+  assert.equal(await billed(dayWith({ exported: 40 }), [exchanged]), {
+    waits: ["0001 exchanged", "0001 exchanged"],
+    cents: [40 * 32],
+  });
 });
 
 const FIRST_DAY = { from: "2027-01-01", to: "2027-01-02" };
