@@ -58,6 +58,11 @@ const RTC_TOLERANCE_MS = 5_000;
  */
 const BOOT_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
+/** Checks whether a text, with or without its line break, is a boot id. */
+export function isBootId(text: string): boolean {
+  return BOOT_ID.test(text.trim());
+}
+
 /**
  * Checks whether the clock was seen to be set during the current boot.
  *
@@ -66,7 +71,7 @@ const BOOT_ID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
  * @param bootId the boot id of the running system, or null if it is unavailable
  */
 export function wasSetInThisBoot(remembered: string | null, bootId: string | null): boolean {
-  return bootId !== null && BOOT_ID.test(bootId.trim()) && remembered?.trim() === bootId.trim();
+  return bootId !== null && isBootId(bootId) && remembered?.trim() === bootId.trim();
 }
 
 /**

@@ -62,6 +62,9 @@ export class MeteringService {
       reader: this.#reader,
       nextBoundary: () => this.#nextBoundary(),
       hasSwaps: () => this.#swaps.length > 0,
+      interrupt: () => {
+        this.#start = null;
+      },
       passBoundary: (read, trust) => this.#passBoundary(read, trust),
       onFault: (error) => this.#fail(error),
     });

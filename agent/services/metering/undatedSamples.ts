@@ -3,8 +3,8 @@
  *
  * Nobody knows yet where the interval boundaries are. The meters are therefore read so often that every moment has a
  * sample within the tolerance of a boundary, and nothing needs to be interpolated. A meter that sends its counters at
- * fixed times gives only those, and they belong to the nearest such time. Only the monotonic clock can date the
- * samples, so they are of no use after a reboot.
+ * fixed times gives only those, and they belong to the nearest such time. The monotonic clock dates the
+ * samples, so each boot has its own.
  *
  * @source docs/reference/clock.md, "Metering without a trusted clock"
  */
@@ -52,7 +52,7 @@ type Series = {
   isReading: boolean;
 };
 
-/** The samples of one period without a trusted clock. */
+/** The samples that one boot took in a period without a trusted clock. */
 export class UndatedSamples {
   /** How often {@link take} must be called. */
   readonly everyMs: number;
@@ -93,6 +93,11 @@ export class UndatedSamples {
       series.stored = series.count;
       return { numbers, periodMs: series.periodMs };
     });
+  }
+
+  /** Counts no sample as stored, so that the next batch has them all. */
+  forgetStored(): void {
+    for (const series of this.#series) series.stored = 0;
   }
 
   /** Reads each meter whose previous read has ended, so that a sleeping inverter delays no other meter. */

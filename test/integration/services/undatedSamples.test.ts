@@ -69,6 +69,17 @@ class Story {
     this.#setClockError(0);
   }
 
+  /** Cuts the power for some intervals. The next boot finds only what was stored before. */
+  async reboot(offIntervals: number, meanwhile = () => {}): Promise<void> {
+    const earlierBoot = `until ${this.#passed}`;
+    const stored = this.stored.map((batch) => ({ earlierBoot, ...batch }));
+    this.street.cutPower(HOME);
+    await this.pass(offIntervals);
+    this.stored = stored;
+    meanwhile();
+    await this.street.restart(HOME);
+  }
+
   async restartAgent(meanwhile = () => {}): Promise<void> {
     await this.street.gateway(HOME).stop();
     meanwhile();
@@ -157,6 +168,37 @@ test("keeps the trades of all but the last interval if the agent is killed", asy
   await story.restartAgent(() => Object.assign(story, { stored }).endOutage(true));
   await story.end();
   assert.is(story.lateMeasured(), 11);
+});
+
+test("keeps the measured readings if the gateway reboots again for a moment", async () => {
+  const endIf = async (reboots: boolean) => {
+    const story = await new Story().start();
+    await story.beginOutage();
+    await story.pass(12);
+    await story.restartAgent();
+    if (reboots) await story.reboot(0);
+    await story.pass(4);
+    story.endOutage();
+    return { balances: await story.end(), measured: story.lateMeasured() };
+  };
+
+  // Only the interval of the reboot is left to a catch-up reading.
+  const { balances, measured } = await endIf(false);
+  assert.equal(await endIf(true), { balances, measured: measured - 1 });
+});
+
+test("dates the samples of an earlier boot after a short power cut, but not after a long one", async () => {
+  const lateAfter = async (offIntervals: number) => {
+    const story = await new Story().start();
+    await story.beginOutage();
+    await story.pass(12);
+    await story.reboot(offIntervals, () => story.endOutage(true));
+    await story.end();
+    assert.equal(story.stored, []);
+    return story.lateMeasured();
+  };
+  assert.ok((await lateAfter(2)) >= 10);
+  assert.is(await lateAfter(5), 0);
 });
 
 test("does not use the samples if a meter was changed", async () => {

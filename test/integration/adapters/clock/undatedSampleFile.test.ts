@@ -14,6 +14,8 @@ const ADAPTER = join(import.meta.dirname, "../../../../agent/adapters/clock/unda
 const SAMPLES = {
   key: "key",
   firstSignable: intervalIndex(7),
+  fromMs: 1,
+  toMs: 2,
   series: [{ numbers: Float64Array.of(1.5, Number.NaN, 2 ** 40), periodMs: 900_000 }],
 };
 
@@ -34,7 +36,7 @@ test("places the time 0 of another process between the start and the end of that
     assert.ok(startMs < atMs && atMs < endMs, `${atMs} is not between ${startMs} and ${endMs}`);
   }));
 
-test("gives nothing after a reboot or without a boot id, skips a damaged batch, and can be deleted", () =>
+test("gives nothing without a boot id, skips a damaged batch, marks earlier boots, and can be deleted", () =>
   withTemporaryDirectory(async (directory) => {
     const path = join(directory, "samples");
     const bootIdFile = join(directory, "boot_id");
@@ -61,7 +63,11 @@ test("gives nothing after a reboot or without a boot id, skips a damaged batch, 
     assert.is((await stat(path)).mode & 0o777, 0o600);
 
     await writeFile(bootIdFile, "99999999-2222-3333-4444-555555555555\n");
-    assert.equal(await store.load(), []);
+    await store.add(SAMPLES);
+    assert.equal(
+      (await store.load()).map(({ earlierBoot }) => earlierBoot?.slice(0, 8)),
+      ["11111111", "11111111", undefined],
+    );
     await store.clear();
     assert.equal(await readdir(directory), ["boot_id"]);
   }));
