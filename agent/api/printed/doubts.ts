@@ -18,6 +18,7 @@ export const DOUBT_CAUSES = [
   "missing-counter",
   "own-use",
   "between-households",
+  "lost-home",
   "long-gap",
   "missing-blocks",
   "late-price",

@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { stageBatch } from "../../../agent/app/accounts/sepa/batchFiles.ts";
+import { withLostHomes } from "../../../agent/app/accounts/street/households.ts";
 import { parseBillSettings } from "../../../agent/config/policy/billSettings.ts";
 import { openAccountsStore } from "../../../agent/config/stored/accountsStore.ts";
 import { readIssuedBills } from "../../../agent/config/stored/issuedBillsFiles.ts";
@@ -207,7 +208,7 @@ export async function inventedStreet(dataDirectory, plan = {}) {
     ledger,
     genesis: GENESIS,
     state: ledger.head,
-    households,
+    households: await withLostHomes(households, ledger),
     waiting: waiting.map((content, at) => ({ sequence: first + at, content })),
     nextSequence: first + waiting.length,
     refused: [],

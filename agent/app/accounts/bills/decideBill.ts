@@ -130,6 +130,8 @@ function isWorthBilling(bill: Bill, isFollowed: boolean): boolean {
   const { lines, payments, stays, meters, dueCents } = figures;
   // Without a bill, the ledger's charges for the time after a move would stay with the household.
   if (bill.movedMicroCoins !== undefined) return true;
+  // Only a bill records which times a decision has covered. Without one, every later run would ask again.
+  if (bill.doubts?.some(({ times }) => times !== undefined)) return true;
   if (isFollowed) return meters.length > 0 || lines.some(({ forBill }) => forBill === undefined);
   // In a community, only a changed opening balance is listed as a transfer.
   if (bill.hasOpeningBalance || (bill.operator && payments.some(({ kind }) => kind === "transfer")))

@@ -1,19 +1,18 @@
 /**
  * Finds the energy that a home used while it had no member: after a move-out or a recovery had removed one household,
- * and before the first reading of the next. No block has that energy, but the meters kept counting.
+ * and before the first reading of the next, if there is one. No block has that energy, but the meters kept counting.
  *
  * @source docs/reference/doubts.md, "Causes"
  */
 
-import { baseHeight } from "../../../core/membership/epoch.ts";
-import { headerAt, readBlocks } from "../../ledger/reader/blocks.ts";
+import { readBlocks } from "../../ledger/reader/blocks.ts";
 import { RECENT_MS } from "../bills/issuedSeries.ts";
 import type { Part } from "../bills/runParts.ts";
 import type { Run } from "../site/tally.ts";
 import type { Household } from "../street/households.ts";
 import type { StreetAccounts } from "../street/streetAccounts.ts";
 import { addToScan, type BlockScan, openScan } from "./blockScan.ts";
-import { addFinding, overlapsOf } from "./findings.ts";
+import { addFinding, overlapsOf, UNKNOWN_SIZE } from "./findings.ts";
 import { isPaidToOwnSupplier, type LedgerSearch, statedIn } from "./ledgerSearch.ts";
 import { shareOf } from "./proposedEnergy.ts";
 import type { SettledRuns } from "./unsettledGaps.ts";
@@ -29,12 +28,31 @@ export async function findEnergyBetweenHouseholds(
   search: LedgerSearch,
   scan: BlockScan,
 ): Promise<void> {
-  for (const [at, next] of street.households.entries()) {
-    const hasEarlierReading = [...next.keys].some((key) => (scan.opening.get(key)?.sequence ?? 0) > 0);
-    const former = formerOf(next, street.households.slice(0, at));
+  const lost = new Set(street.households.filter(({ isLost }) => isLost));
 
-    if (former && !hasEarlierReading) await findBetween(street, search, scan, former, next);
+  for (const [at, next] of street.households.entries()) {
+    const former = formerOf(next, street.households.slice(0, at));
+    if (former === undefined) continue;
+    lost.delete(former);
+
+    const hasEarlierReading = [...next.keys].some((key) => (scan.opening.get(key)?.sequence ?? 0) > 0);
+    if (!hasEarlierReading) await findBetween(street, search, scan, former, next);
   }
+
+  for (const household of lost) await findLostHome(search, household);
+}
+
+/** No gateway reads a lost home's meters, and no block says how long it was supplied, so only the treasurer can tell. */
+async function findLostHome(search: LedgerSearch, lost: Household): Promise<void> {
+  const from = earliestEnd(lost);
+  const part = answeringPart(search, lost.account, from);
+  if (part === undefined || isPaidToOwnSupplier(search, from)) return;
+
+  const time = { from, to: part.to };
+  const times = [{ ...time, meter: lost.member }];
+  const stated = await statedIn(search, lost.account, "lost-home", from);
+  if (stated.length === 0)
+    addFinding(search.findings, part, { ...time, ...UNKNOWN_SIZE, cause: "lost-home", times });
 }
 
 /** A dated move names the former household. Without one, it is the last that had the home's name. */
@@ -63,6 +81,10 @@ async function findBetween(
   const formerRuns = { keys: former.keys, runs: byKey.get(former.member)?.runs ?? [] };
   const lacking = { ...between, wh: await importAfter(search, formerRuns, settled, gap, left) };
 
+  // An amount that the treasurer has billed for a lost home covers an unknown part of this energy.
+  const billed = await statedIn(search, former.account, "lost-home", left);
+  const isBilled = billed.some(({ doubt }) => doubt.cents !== 0);
+
   // Until a dated move says otherwise, the next household pays, because a move-out is signed on the day of the move.
   const movedIn = next.tenancy?.from ?? -Infinity;
   const stays = [
@@ -77,7 +99,8 @@ async function findBetween(
     if (!time || !part || stated.some(({ meter }) => meter === former.member)) continue;
 
     const times = [{ ...time, meter: former.member }];
-    const figures = shareOf(search, lacking, time, part);
+    const share = shareOf(search, lacking, time, part);
+    const figures = isBilled ? { ...share, ...UNKNOWN_SIZE, wh: share.wh } : share;
     if (figures.wh !== 0n) addFinding(search.findings, part, { ...time, ...figures, cause: CAUSE, times });
   }
 }
@@ -114,7 +137,7 @@ function answeringPart({ scopes, source }: LedgerSearch, account: string, at: nu
 /** The ledger's state forgets a member's registers when it leaves, so they come from the blocks of its last days. */
 async function departureOf(street: StreetAccounts, former: Household): Promise<Departure> {
   const { ledger, genesis } = street;
-  let left = await earliestEnd(street, former);
+  let left = earliestEnd(former);
   let last: Run | undefined;
 
   const scan = await openScan(street, left - 1);
@@ -129,13 +152,7 @@ async function departureOf(street: StreetAccounts, former: Household): Promise<D
 }
 
 /** A membership ends later than this if blocks settled several intervals while it left. */
-async function earliestEnd({ ledger }: StreetAccounts, former: Household): Promise<number> {
-  const { from, to, keys } = former.tenancy?.undated ?? former;
-  if (to !== null) return to;
-
-  // A recovery removes a household from the start of its epoch.
-  const epoch = ledger.context.epochs.find(({ recovery }) => recovery?.lost.some((key) => keys.has(key)));
-  const height = epoch ? baseHeight(epoch) : 0;
-  if (height <= ledger.base.height) return Math.max(from, ledger.base.nextInterval);
-  return (await headerAt(ledger.source, height)).to + 1;
+function earliestEnd(former: Household): number {
+  const { from, to } = former.tenancy?.undated ?? former;
+  return to ?? from;
 }

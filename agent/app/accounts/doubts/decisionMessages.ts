@@ -12,6 +12,7 @@ const TEXTS = {
     credit: (amount: string) => `The issuer has decided to credit ${amount}.`,
     charge: (amount: string) => `The issuer has decided to charge ${amount} more.`,
     small: () => "The amount in question is small, so it is settled in your favour.",
+    negligible: () => "The amount in question is small, so the bill is unchanged.",
   },
   de: {
     extent: (extent: string) => `Das betrifft ${extent}.`,
@@ -19,6 +20,7 @@ const TEXTS = {
     credit: (amount: string) => `Der Aussteller hat entschieden, ${amount} gutzuschreiben.`,
     charge: (amount: string) => `Der Aussteller hat entschieden, ${amount} nachzufordern.`,
     small: () => "Der fragliche Betrag ist gering und wird daher zu Ihren Gunsten abgerechnet.",
+    negligible: () => "Der fragliche Betrag ist gering, daher bleibt die Rechnung unverändert.",
   },
 } as const;
 
@@ -27,7 +29,8 @@ export function decisionRemarks(w: BillMessages, { doubts = [], style, cancels }
   return (cancels === undefined ? doubts : []).map((doubt) => {
     const { cause, wh, cents, decidedBy } = doubt;
     const isSmall = decidedBy === "threshold" && !takesBack(cause);
-    const kind = isSmall ? "small" : cents === 0 ? "keep" : cents < 0 ? "credit" : "charge";
+    const decided = cents === 0 ? "keep" : cents < 0 ? "credit" : "charge";
+    const kind = isSmall ? (cents === 0 ? "negligible" : "small") : decided;
     const extent = wh === null ? w.span(doubt) : `${w.kwh(wh)} (${w.span(doubt)})`;
     const texts = TEXTS[style.language];
 

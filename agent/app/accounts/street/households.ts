@@ -22,10 +22,13 @@ import { ACTIVE_AFTER } from "../../../core/ledger/transactions/applyRosterChang
 import { accountNumbered, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import { enrolledMember } from "../../../core/membership/enrolment.ts";
+import { baseHeight } from "../../../core/membership/epoch.ts";
 import type { RosterChange } from "../../../core/membership/rosterDelta.ts";
 import { height } from "../../../core/units.ts";
 import { msg } from "../../../input/message.ts";
+import { headerAt } from "../../ledger/reader/blocks.ts";
 import { rosterHistoryOf } from "../../ledger/reader/history.ts";
+import type { LedgerStates } from "../../ledger/reader/states.ts";
 import type { StateSource } from "../../ledger/source.ts";
 import { BillingError } from "../billingError.ts";
 
@@ -40,9 +43,11 @@ export type Household = {
   readonly member: MemberId;
   /** The interval from which it is a member, if each block settled one interval while it joined. */
   readonly from: number;
-  /** Like `from`, but for the end. It is null for a member, and for a household that a recovery removed. */
+  /** Like `from`, but for the end. It is null for a member, and for a lost home until {@link withLostHomes} sets it. */
   readonly to: number | null;
   readonly hasLeft: boolean;
+  /** Present if a recovery has declared it lost. */
+  readonly isLost?: true;
   /** Present if a move in its home has a day. That day then is its `from` or its `to`. */
   readonly tenancy?: Tenancy;
 };
@@ -103,6 +108,24 @@ export async function readHouseholds(
       hasLeft: keys.every((key) => removed.has(key)),
     };
   });
+}
+
+/** Ends each lost home's membership at the start of its recovery's epoch, which the membership history does not record. */
+export function withLostHomes(
+  households: readonly Household[],
+  { context, source, base }: LedgerStates,
+): Promise<readonly Household[]> {
+  const ended = households.map(async (household): Promise<Household> => {
+    const { keys, from, to, hasLeft } = household;
+    const epoch = context.epochs.find(({ recovery }) => recovery?.lost.some((key) => keys.has(key)));
+    if (epoch === undefined || !hasLeft || to !== null) return household;
+
+    // Without that block, the membership has ended before every time that this gateway can bill.
+    const last = baseHeight(epoch);
+    const end = last <= base.height ? base.nextInterval : (await headerAt(source, last)).to + 1;
+    return { ...household, to: Math.max(from, end), isLost: true };
+  });
+  return Promise.all(ended);
 }
 
 function applyChange(memberships: Membership[], change: RosterChange, activeFrom: number): void {

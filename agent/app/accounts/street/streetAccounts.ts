@@ -24,7 +24,7 @@ import type { StateSource } from "../../ledger/source.ts";
 import { BillingError } from "../billingError.ts";
 import { billingLedger } from "../billingLedger.ts";
 import { tariffInForce } from "../bills/currencies.ts";
-import { type Household, readHouseholds } from "./households.ts";
+import { type Household, readHouseholds, withLostHomes } from "./households.ts";
 import { withMoves } from "./tenancies.ts";
 
 /** The gateway on which a treasurer works. */
@@ -106,7 +106,7 @@ export async function readSettledAccounts(modules: ReadAccounts["modules"]): Pro
     genesis: context.genesis,
     state,
     households: withMoves(
-      await readHouseholds(modules.ledger, context, state),
+      await withLostHomes(await readHouseholds(modules.ledger, context, state), ledger),
       await readStreetMoves(dataDirectory),
       context.genesis.intervalMs,
     ),

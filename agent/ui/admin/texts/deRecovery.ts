@@ -29,7 +29,7 @@ export const deRecovery: typeof enRecovery = {
   leftOut: "Ein Gateway, das seinen Stand schon gemeldet hat, bestätigt bis zum Abschluss einer Wiederherstellung keine Abrechnungen mehr. Seine Zähler werden weiter gelesen. Die Verwaltung kann eine Wiederherstellung anfragen, bei der kein Haushalt als verloren gilt.",
   lost: (names) => `Soll für verloren erklärt werden: ${names}`,
   wasLost: (names) => `Für verloren erklärt: ${names}`,
-  lostText: "Ein solcher Haushalt verlässt die Gemeinschaft, und sein Gateway wird nie wieder angenommen. Tritt der Haushalt unter demselben Namen wieder bei, enthält seine erste Rechnung die Energie seit der letzten Abrechnung. Andernfalls muss die Kasse seine Zähler ablesen und diese Energie gesondert berechnen.",
+  lostText: "Ein solcher Haushalt verlässt die Gemeinschaft, und sein Gateway wird nie wieder angenommen. Tritt der Haushalt unter demselben Namen wieder bei, enthält seine erste Rechnung die Energie seit der letzten Abrechnung. Andernfalls wartet seine letzte Rechnung, bis die Kasse seine Zähler abgelesen und den Betrag eingegeben hat.",
   nobodyLost: "Kein Haushalt wird für verloren erklärt",
   keeps: "Alle bisherigen Abrechnungen und Kontostände bleiben erhalten. Die gespeicherten Messwerte werden danach samt ihrem Handel abgerechnet.",
   kept: (names) => `Vorerst weiter Mitglied: ${names}. Die Wiederherstellung erklärt so wenige Haushalte wie möglich für verloren. Sobald die Gemeinschaft wieder abrechnet, tragen Sie unter „Verwaltung“ die Zählerstände ein und erfassen den Auszug.`,

@@ -31,7 +31,7 @@ export const enRecovery = {
   leftOut: "A gateway that has already reported confirms no more settlements until a recovery is completed. Its meters are still read. The administrator can request a recovery in which no home is declared lost.",
   lost: (names: string) => `To be declared lost: ${names}`,
   wasLost: (names: string) => `Declared lost: ${names}`,
-  lostText: "A home that is declared lost leaves the street, and its gateway is never accepted again. If the home joins again under the same name, its first bill includes its energy since the last settlement. Otherwise the treasurer has to read its meters and bill that energy separately.",
+  lostText: "A home that is declared lost leaves the street, and its gateway is never accepted again. If the home joins again under the same name, its first bill includes its energy since the last settlement. Otherwise its last bill waits until the treasurer has read its meters and entered the amount.",
   nobodyLost: "No home is declared lost",
   keeps: "All earlier settlements and balances are kept. The saved readings are settled afterwards, with their trades.",
   kept: (names: string) => `Still a member for now: ${names}. The recovery declares as few homes lost as it can. When the street settles again, enter the closing readings under Administration, and move the home out.`,

@@ -573,6 +573,14 @@ withStreet(
   },
 );
 
+for (const [what, blocks, says] of [
+  ["credit", [limited({ overRating: 1_000n }), {}, {}], /small, so it is settled in your favour/],
+  ["charge", [{}, { ...counted(1, 2, 0n, 1_000n), ...missing(2) }, missing(3)], /so the bill is unchanged/],
+])
+  withStreet(`a bill says what became of a small ${what}`, { blocks }, async ({ run }) => {
+    assert.match(documentOf((await run(1, 4)).bills[0]).remarks.join(), says);
+  });
+
 /** Ash's household follows oak's, which has left after day 1 with its counter at 50 kWh. */
 const FORMER = { ...HOUSEHOLDS[0], to: day(2), hasLeft: true };
 const NEXT = { ...HOUSEHOLDS[2], name: "oak", from: day(6) };
@@ -714,6 +722,54 @@ withStreet(
     );
   },
 );
+
+/** Returns a street whose recovery has removed oak after day 1. */
+function withLostHome(...next) {
+  const recovery = { head: { height: 1 }, prepared: null, lost: [OAK] };
+  return {
+    ...withNextHousehold(70_000n),
+    households: [{ ...FORMER, to: null }, HOUSEHOLDS[1], ...next],
+    context: { ...CONTEXT, epochs: [...CONTEXT.epochs, { number: 1, recovery }] },
+  };
+}
+
+withStreet(
+  "a lost home pays the member fee only until its recovery",
+  { ...withLostHome(), settings: { memberFee: "31" } },
+  async ({ run, decide }) => {
+    await decide(1, 4, "keep");
+    const { bills, commit } = await run(1, 4);
+    const fees = bills.map(({ figures }) => figures.lines.find(({ kind }) => kind === "member-fee").cents);
+    assert.equal(fees, [100, 300]);
+
+    await commit();
+    assert.equal((await run(4, 5)).totals, ["3: 0002 100"]);
+  },
+);
+
+for (const [when, from] of [
+  ["within a period", 1],
+  ["at the end of a billed period", 2],
+])
+  for (const [decision, waiting] of [
+    ["keep", "0003 between-households 20000 640"],
+    [3_000_000n, "0003 between-households 20000 0"],
+  ])
+    withStreet(
+      `a home that was lost ${when} waits once, and after the decision ${decision} its energy is not billed twice`,
+      withLostHome(),
+      async ({ run, decide, change }) => {
+        if (from > 1) await (await run(1, from)).commit();
+        assert.equal((await run(from, 4)).doubts, ["0001 lost-home null 0"]);
+
+        await decide(from, 4, decision);
+        await (await run(from, 4)).commit();
+        assert.equal((await run(4, 5)).doubts, []);
+
+        change(withLostHome(NEXT));
+        assert.equal((await run(4, 8)).doubts, [waiting]);
+      },
+    );
 
 withStreet(
   "a counter that was reported as wrong is corrected on the next bill, once",
