@@ -1,8 +1,10 @@
 /** The one way in which an operation stores a change of the accounts. */
 
+import { isRestored } from "../../config/stored/accountsFiles.ts";
 import type { Action } from "../../config/stored/accountsHistory.ts";
 import type { Staging } from "../../config/stored/accountsJsonFile.ts";
 import type { AccountsStore } from "../../config/stored/accountsStore.ts";
+import { isLastBillUnknown } from "../../config/stored/billNumberFiles.ts";
 import { msg } from "../../input/message.ts";
 import { BillingError } from "./billingError.ts";
 
@@ -14,6 +16,12 @@ export function commitTo(store: AccountsStore, overtaken: (action: Action) => Er
   return async (action, stage = () => {}) => {
     if (!(await store.commit(action, stage))) throw overtaken(action);
   };
+}
+
+/** @throws BillingError `BILL_LAST_UNKNOWN` if a street's or a community's new bills may repeat lost numbers */
+export function assertUnusedNumbers({ dataDirectory }: AccountsStore, { kind }: Action): void {
+  if (kind === "bills" && (isRestored(dataDirectory) || isLastBillUnknown(dataDirectory)))
+    throw new BillingError("BILL_LAST_UNKNOWN");
 }
 
 export function busyError({ kind }: Action): BillingError {

@@ -26,6 +26,7 @@ import { ACCOUNTS_DIRECTORY, readTenants, type Tenants } from "../../config/stor
 import type { Hash } from "../../core/hash.ts";
 import { createDurably, makeDirectoryDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
+import { firstNumberOf } from "../../input/billNumbers.ts";
 import { dateAt } from "../../input/calendar.ts";
 import { LocalTime } from "../../input/localTime.ts";
 import { centsOf } from "../accounts/bills/figures.ts";
@@ -141,6 +142,11 @@ export async function storeOpenRecords({ dataDirectory, nowMs }: Community): Pro
 /** Returns the reason for which the accounts take no change at all, or null. */
 export function whyClosed(dataDirectory: string): CommunityError | null {
   return isHandedOver(dataDirectory) ? new CommunityError("COMMUNITY_HANDED_OVER") : null;
+}
+
+/** Returns the stored number after which the next bill continues. */
+export function lastNumberOf({ issued, firstBill }: Community): number {
+  return issued.entries.at(-1)?.number ?? firstNumberOf(firstBill) - 1;
 }
 
 /** Lists the members' accounts in the order of their numbers. */

@@ -17,7 +17,7 @@ import { documentOf } from "../accounts/bills/documentOf.ts";
 import { centsOf } from "../accounts/bills/figures.ts";
 import { issueBills } from "../accounts/bills/issueBills.ts";
 import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
-import { commitTo } from "../accounts/commitChange.ts";
+import { assertUnusedNumbers, type Commit, commitTo } from "../accounts/commitChange.ts";
 import { earlierPayments, type ImportPlan, type ImportTerms } from "../accounts/payments/importPlan.ts";
 import { payerTerms } from "../accounts/payments/payerTerms.ts";
 import { recipientAccount } from "../accounts/recipients.ts";
@@ -37,7 +37,7 @@ const DAYS_IN_ADVANCE = 366;
 export function communityAccounting(community: Community): CommunityAccounting {
   const { dataDirectory, settings, tenants, issued, time, records } = community;
   const documentAt = async (entry: BillEntry) => documentOf(await issued.read(entry));
-  const commit = commitTo(community.store, () => new CommunityError("COMMUNITY_BUSY"));
+  const commit = commitInCommunity(community);
   const guard: Accounting["guard"] = async (write) => {
     const refusal = whyClosed(dataDirectory);
     if (refusal !== null) throw refusal;
@@ -81,6 +81,14 @@ export function communityAccounting(community: Community): CommunityAccounting {
     planPayments: (bookings, _, stored) => paymentsPlan(accounting, bookings, stored),
   };
   return accounting;
+}
+
+function commitInCommunity({ store }: Community): Commit {
+  const commit = commitTo(store, () => new CommunityError("COMMUNITY_BUSY"));
+  return async (action, stage) => {
+    assertUnusedNumbers(store, action);
+    await commit(action, stage);
+  };
 }
 
 async function billsPlan(accounting: Accounting, community: Community, order: BillOrder): Promise<BillsPlan> {

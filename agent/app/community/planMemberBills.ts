@@ -12,7 +12,6 @@ import { gatewayOf } from "../../config/stored/communityFile.ts";
 import { readDecisions } from "../../config/stored/decisionsFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { intervalIndex } from "../../core/units.ts";
-import { firstNumberOf } from "../../input/billNumbers.ts";
 import { msg } from "../../input/message.ts";
 import { hasOtherSeller } from "../accounts/bills/compareBill.ts";
 import { dividedDraft } from "../accounts/bills/dividedDraft.ts";
@@ -40,7 +39,7 @@ import { type Part, without } from "../accounts/bills/runParts.ts";
 import { byAccount, type Since } from "../accounts/books/accountRecords.ts";
 import { taxedAdjustments } from "../accounts/books/adjustmentTax.ts";
 import { type BasisInputs, changedBefore, changesSince } from "./billBasis.ts";
-import { accountsOf, type Community, INTERVAL_MS } from "./community.ts";
+import { accountsOf, type Community, INTERVAL_MS, lastNumberOf } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
 import { type DaySpan, dateOfDay, dayAt, spanText } from "./days.ts";
 import { communityFindings, withEarlierSources } from "./doubts.ts";
@@ -80,7 +79,7 @@ export async function planMemberBills(
   const periodOf = periodFinder(community);
   const request = { ...asked, period: periodOf(days) };
   const early = await daysBeforeBills(community, days.from);
-  const isFirstRun = issued.entries.length === 0;
+  const isFirstRun = issued.boundaries.length === 0;
   const gateway = gatewayOf(dataDirectory);
   const street = gateway === null ? null : await readOtherBills(gateway, "street");
   const excluded = (street ? billedTimes(street) : []).map(({ fromMs, toMs }) =>
@@ -94,7 +93,7 @@ export async function planMemberBills(
     excludedBefore: () => excluded,
     ...inputs,
     currencies: [],
-    lastNumber: issued.entries.at(-1)?.number ?? firstNumberOf(community.firstBill) - 1,
+    lastNumber: lastNumberOf(community),
     staysOf: (account: string) => (members[account]?.holdings ?? []).map(heldDays).map(periodOf),
     draft: (parts: readonly Part[], _: Period, compared: readonly Part[]) =>
       drafts(inputs, parts, compared, request),

@@ -1,4 +1,4 @@
-/** The option `--last-bill`, which keeps a site or a street from using the numbers of lost bills again. */
+/** The option `--last-bill`, which keeps the numbers of lost bills from being used again. */
 
 import { planLastBill } from "../../app/accounts/bills/planLastBill.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
@@ -16,7 +16,7 @@ export async function continueAfterBill(
   try {
     await withSession(flags, dependencies, async (session) => {
       const { preview, commit } = await planLastBill(session.accounting, typed);
-      if (session.accounting.kind === "street") {
+      if (session.accounting.kind !== "site") {
         const unused =
           preview.unused > 0 ? ` This leaves ${preview.unused} of the numbers unused for good.` : "";
         printLines(session, [`The next bill gets the number ${preview.next}.${unused}`]);

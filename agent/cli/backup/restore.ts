@@ -21,7 +21,7 @@ type Flags = PassphraseFlags & { readonly data: string };
 const ACCOUNTS_NOTE =
   "The accounts are as old as the backup. In a street, check them with `edso street treasurer` before you bill or collect.";
 const COMMUNITY_NOTE =
-  "The community's accounts are as old as the backup. Import later files again, and issue later bills again in the same order, so that they get the same numbers.";
+  "The community's accounts are as old as the backup. Import later files again, and add --last-bill with the number of the last issued bill to the next `edso bill`.";
 
 export function restoreCommand(dependencies: CliDependencies): Command {
   return new Command()

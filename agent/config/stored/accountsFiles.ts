@@ -25,7 +25,7 @@ export const UNCHECKED_HANDOVER_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-handover
 export const UNCHECKED_IBANS_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-ibans`;
 /** The settings of an unconfirmed treasurer that a take-over has not adopted. */
 export const FORMER_SETTINGS_FILE = `${ACCOUNTS_DIRECTORY}/former-bill.yaml`;
-/** Holds the number of SEPA files that a restore brought. A street removes it with its first write or take-over. */
+/** Holds the number of SEPA files that a restore brought. {@link passOnRestore} or a take-over removes it. */
 export const RESTORED_FILE = "restored";
 /** The encrypted copy of the street's accounts, on the treasurer's gateway and on its holders. */
 export const COPY_DIRECTORY = "accounts-copy";
@@ -74,12 +74,12 @@ export async function listAccountsFiles(dataDirectory: string): Promise<readonly
   return files.sort((one, other) => one.at - other.at);
 }
 
-/** Returns true if a street's accounts come from a backup, and were neither written nor taken over since. */
+/** Returns true if the accounts come from a backup, and still have the note of that restore. */
 export function isRestored(dataDirectory: string): boolean {
   return existsSync(join(dataDirectory, RESTORED_FILE));
 }
 
-/** Moves the note of a restore into a street's accounts, where it also reaches any later treasurer. */
+/** Moves the note of a restore into the accounts, where it also reaches any later treasurer. */
 export async function passOnRestore(dataDirectory: string): Promise<void> {
   if (!isRestored(dataDirectory)) return;
   await makeDirectoryDurably(join(dataDirectory, ACCOUNTS_DIRECTORY));

@@ -1,6 +1,6 @@
 /** Moves a community from a laptop to a gateway, whose ledger has the members' signed readings. */
 
-import { cp, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { appendFile, cp, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
@@ -243,8 +243,9 @@ test("a community that bills a time before the street's first bills asks for the
     ),
   ));
 
-test("a gateway's backup restores its community", () =>
-  withMovedCommunity(async ({ laptop, directory, data, street, run }) => {
+test("a gateway's backup restores its community, which then asks for its last bill", () =>
+  withMovedCommunity(async ({ laptop, billed, directory, data, street, run, load, out }) => {
+    await load(workbookOf(billed, 3, 4), "--yes");
     await writeConfig(directory);
     await mkdir(join(directory, "keys"));
     await writeFile(join(directory, "keys/identity.key"), "ab".repeat(32));
@@ -266,10 +267,54 @@ test("a gateway's backup restores its community", () =>
     assert.equal(await filesOf(join(restored, "community")), [...stored, "restored"].sort());
     const journal = await edso(["books", "journal", "--data", join(restored, "community")]);
     assert.equal([journal.exit, journal.out], [0, (await run("books", "journal")).out]);
+
+    const bill = (...words: string[]) =>
+      edso(["bill", ...days(3, 4), ...out, ...words, "--data", join(restored, "community")]);
+    assert.match((await bill()).error, "BILL_LAST_UNKNOWN");
+    assert.is(newBills(await bill("--last-bill", "6"))[0]?.number, 7);
+
     const openLedger = () => Promise.reject(new AgentError("LEDGER_MISSING"));
     const reset = await edso(["reset", "--yes", "--data", restored], { openLedger });
     assert.equal([reset.exit, /warning: this gateway has accounts/.test(reset.error)], [0, true]);
     assert.equal(await filesOf(restored), []);
+  }));
+
+test("skipped numbers change neither a community's first day nor its exports, and the SEPA warning stays", () =>
+  withCommunity(async ({ data, must, load, bill }) => {
+    const creditor = "iban: AT611904300234573201\ncreditorId: DE98ZZZ09999999999\n";
+    await appendFile(join(data, "bill.yaml"), `${creditor}firstDay: ${day(2)}\n`);
+    await load(edaWorkbook(sharedDays(day(1), day(4))));
+    await writeFile(join(data, "restored"), "0");
+
+    // The first run still bills the earlier days from the first day of the accounts.
+    const bills = newBills(await bill(day(3), day(4), "--last-bill", "4"));
+    assert.equal(
+      bills.map(({ number }) => number),
+      [5, 6, 7, 8],
+    );
+    assert.equal(newBills(await bill(day(1), day(4))), []);
+    await must("books", "journal");
+    await must("books", "review");
+
+    await must("sepa", "details", "1", "--iban", "DE89370400440532013000", "--holder", "Anna Example");
+    const payout = await must("sepa", "payouts", "--out", join(data, "../bank"));
+    assert.match(payout.out + payout.error, /accounts\s+were\s+restored/);
+  }));
+
+test("a restored community continues the numbers from its chosen first one", () =>
+  withCommunity(async ({ data, load, bill }) => {
+    const settings = await readFile(join(data, "bill.yaml"), "utf8");
+    const billAfter = async (last: string, first: string, from: number) => {
+      await writeFile(join(data, "bill.yaml"), `${settings}firstBill: ${first}\n`);
+      await writeFile(join(data, "restored"), "0");
+      return bill(day(from), day(from + 1), "--last-bill", last);
+    };
+    await load(edaWorkbook(sharedDays(day(2), day(4))));
+
+    assert.match((await billAfter("R-0143", "R-0142", 2)).error, /no\s+bill\s+yet/);
+    assert.is(newBills(await billAfter("R-0143", "R-0144", 2))[0]?.number, 144);
+    const [next] = newBills(await billAfter("R-0150", "R-0144", 3));
+    assert.equal([next?.number, next?.style.firstBill], [151, "R-0144"]);
   }));
 
 test.run();

@@ -106,7 +106,8 @@ function recentEntries(own: readonly BillEntry[], intervalMs: number): BillEntry
 
 function boundariesOf(entries: readonly BillEntry[]): readonly IntervalIndex[] {
   const ends = new Set<IntervalIndex>();
-  for (const { from, to } of entries) ends.add(from).add(to);
+  // A skipped number has no period.
+  for (const { from, to } of entries) if (from < to) ends.add(from).add(to);
   return [...ends].sort((one, other) => one - other);
 }
 

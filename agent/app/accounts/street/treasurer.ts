@@ -20,7 +20,7 @@ import {
   UNRECONCILED_FILE,
 } from "../../../config/stored/accountsFiles.ts";
 import { isAdministratorsGateway } from "../../../config/stored/administratorsGateway.ts";
-import { isLastBillUnknown, noteLastBillUnknown } from "../../../config/stored/billNumberFiles.ts";
+import { noteLastBillUnknown } from "../../../config/stored/billNumberFiles.ts";
 import { hasOwnRecords } from "../../../config/stored/formerAccountsFiles.ts";
 import { waitingHandoverFile } from "../../../config/stored/waitingHandoverFile.ts";
 import { isAgentError } from "../../../core/errors.ts";
@@ -30,8 +30,7 @@ import { chainIdOf } from "../../../core/membership/genesis.ts";
 import { removeDurably } from "../../../files/durableFile.ts";
 import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
-import { BillingError } from "../billingError.ts";
-import { busyError, type Commit, commitTo } from "../commitChange.ts";
+import { assertUnusedNumbers, busyError, type Commit, commitTo } from "../commitChange.ts";
 import { keepingProof } from "../treasury/provenHandover.ts";
 import { StoredAccounts } from "../treasury/storedAccounts.ts";
 import type { StreetAccounts } from "./streetAccounts.ts";
@@ -136,11 +135,7 @@ export function commitInStreet({ store }: StreetAccounts): Commit {
   return async (action, stage) => {
     if (action.kind === "sepa" && existsSync(join(store.dataDirectory, UNRECONCILED_FILE)))
       throw new TreasuryError("TREASURER_UNRECONCILED");
-    if (
-      action.kind === "bills" &&
-      (isRestored(store.dataDirectory) || isLastBillUnknown(store.dataDirectory))
-    )
-      throw new BillingError("BILL_LAST_UNKNOWN");
+    assertUnusedNumbers(store, action);
     await commit(action, stage);
   };
 }

@@ -100,6 +100,6 @@ export const deHistory = {
   "account {0}, {1}: from {2} to {3}": "Konto {0}, {1}: vorher {2}, jetzt {3}",
   "{0}: from {1} to {2}": "{0:label}: vorher {1}, jetzt {2}",
   "nothing": "leer",
-  "a community does not need the number of its last bill": "eine Energiegemeinschaft braucht die Nummer ihrer letzten Rechnung nicht",
+  "these accounts have no bill yet, so first set the number of the first bill to the one after {0}, or remove that setting if the numbers restart every year": "diese Konten haben noch keine Rechnung; setzen Sie daher zuerst die Nummer der ersten Rechnung auf die Nummer nach {0}, oder entfernen Sie diese Einstellung, wenn die Nummern jedes Jahr neu beginnen",
   "{0} is not the number of one of the next {1} bills": "{0} ist nicht die Nummer einer der nächsten {1} Rechnungen",
 };
