@@ -33,12 +33,13 @@ export async function openStoredSamples(
 ): Promise<OwnStoredSamples> {
   // Samples apply only to the meters from which they were read. A reading that was signed since they were stored may
   // state one of their intervals, and a second one would be evidence against the home.
-  const sources = meters.map(({ role, definition, port, unitId, serial }) => [
+  const sources = meters.map(({ role, definition, port, unitId, serial, invert }) => [
     role,
     definition,
     port,
     unitId,
     serial,
+    invert === true,
   ]);
   const key = () => JSON.stringify([self, sources, outbox.nextSequence()]);
 

@@ -20,8 +20,8 @@ const UNSET_MS = -30 * INTERVAL_MS - 1_700;
 class Story {
   readonly withoutNtp: string[] = [];
   readonly clockAheadMs = { [HOME]: 0 };
-  /** The serial number in the configuration of the home's consumption meter. */
-  serial = `${HOME}-2`;
+  /** The configuration of the home's consumption meter. */
+  readonly meter = { serial: `${HOME}-2`, invert: false };
   stored: readonly StoredSamples[] = [];
   #passed = 0;
   readonly #store: UndatedSampleStore = {
@@ -36,7 +36,7 @@ class Story {
     clockAheadMs: this.clockAheadMs,
     policiesFrom: (first) => [signPolicy(testPolicy(first))],
     moreModules: (name) => (name === HOME ? { undatedSampleStore: this.#store } : {}),
-    consumptionMeter: (name) => (name === HOME ? { serial: this.serial } : {}),
+    consumptionMeter: (name) => (name === HOME ? { ...this.meter } : {}),
   });
 
   /** Starts the street, and lets it run until shortly after a boundary. */
@@ -201,18 +201,22 @@ test("dates the samples of an earlier boot after a short power cut, but not afte
   assert.is(await lateAfter(5), 0);
 });
 
-test("does not use the samples if a meter was changed", async () => {
-  const story = await new Story().start();
-  await story.beginOutage();
-  await story.pass(4);
-  await story.restartAgent(() => {
-    story.serial = "another";
-    story.endOutage(true);
+for (const [what, change] of [
+  ["serial number", { serial: "another" }],
+  ["direction", { invert: true }],
+])
+  test(`does not use the samples if a meter's ${what} was changed`, async () => {
+    const story = await new Story().start();
+    await story.beginOutage();
+    await story.pass(4);
+    await story.restartAgent(() => {
+      Object.assign(story.meter, change);
+      story.endOutage(true);
+    });
+    assert.equal(story.stored, []);
+    await story.end();
+    assert.is(story.lateMeasured(), 0);
   });
-  assert.equal(story.stored, []);
-  await story.end();
-  assert.is(story.lateMeasured(), 0);
-});
 
 test("does not sign their intervals again if the file outlasts its readings", async () => {
   const story = await new Story().start();
