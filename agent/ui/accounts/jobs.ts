@@ -29,6 +29,9 @@ export type Finished<Result> = { readonly id: string; readonly result: Result };
 /** The progress of the user's actions. It is null unless one is under way. */
 export const progress = signal<Progress | null>(null);
 
+const POLL_TRIES = 5;
+const POLL_PAUSE_MS = 500;
+
 const STARTED: Progress = { stage: "reading", percent: null };
 const uploads = new WeakMap<Chosen, string>();
 let lastAction: Promise<unknown> = Promise.resolve();
@@ -127,6 +130,11 @@ export function inTurn(run: () => Promise<void>): Promise<void> {
   return action;
 }
 
-function poll<Result>(id: string): Promise<Answer<JobView<Result>>> {
-  return askHousehold(`${ACCOUNTS_API}/jobs/${id}`);
+/** A job goes on without the browser, so one answer that a busy gateway or weak Wi-Fi has lost must not end the wait. */
+async function poll<Result>(id: string, triesLeft = POLL_TRIES): Promise<Answer<JobView<Result>>> {
+  const answer = await askHousehold<JobView<Result>>(`${ACCOUNTS_API}/jobs/${id}`);
+  if (answer.kind !== "lost" || triesLeft === 1) return answer;
+
+  await new Promise((resolve) => setTimeout(resolve, POLL_PAUSE_MS));
+  return poll(id, triesLeft - 1);
 }
