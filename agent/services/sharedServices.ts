@@ -17,6 +17,7 @@ import { LedgerAudit } from "./ledger/ledgerAudit.ts";
 import { Releases } from "./ledger/releases.ts";
 import { type BaselineOf, openBaselines } from "./metering/baselines.ts";
 import { CounterSeries } from "./metering/counterSeries.ts";
+import { type EnrolledSinceModules, enrolledSince } from "./metering/enrolledSince.ts";
 import { type LostReadings, lostReadingsOf } from "./metering/lostReadings.ts";
 import { MeterRecords, type MeterRecordsModules } from "./metering/meterRecords.ts";
 import { type Profile, profileOf } from "./metering/profile.ts";
@@ -121,7 +122,7 @@ export async function startSharedServices(modules: AgentModules, closers: Closer
     catchUp,
     behindBy,
     isBehind: () => behindBy() > 0,
-    ...(await meterRecordsOf(timed, closers)),
+    ...(await meterRecordsOf({ ...timed, ledger }, closers)),
     publisher: publisher({ ...modules, contextAt: (at) => ledger.contextAt(at) }),
     transactionPool: poolOf(modules, releases),
     refusals,
@@ -135,6 +136,7 @@ async function meterRecordsOf(
   modules: Parameters<typeof profileOf>[0] &
     Pick<AgentModules, "counterSeriesStore" | "baselineStore" | "undatedSampleStore"> &
     StoredSamplesModules &
+    EnrolledSinceModules &
     MeterRecordsModules,
   closers: Closers,
 ): Promise<
@@ -143,7 +145,7 @@ async function meterRecordsOf(
   const counterSeries = new CounterSeries(modules.counterSeriesStore, modules.logger);
   closers.push(() => counterSeries.stop());
   await counterSeries.start(modules.clock);
-  const meterRecords = new MeterRecords(modules);
+  const meterRecords = new MeterRecords({ ...modules, enrolledSince: (one) => enrolledSince(modules, one) });
   closers.push(() => meterRecords.stop());
   await meterRecords.start();
   const baselineOf = modules.baselineStore && (await openBaselines(modules.baselineStore, modules.logger));

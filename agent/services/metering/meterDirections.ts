@@ -12,6 +12,8 @@ import { NO_FLOWS } from "../../core/metering/uncountedEnergy.ts";
 export type MeterDirection = Pick<CounterMismatch, "point" | "meter" | "role" | "serial"> & {
   readonly invert: boolean;
   readonly since: number;
+  /** True if the meter had no recorded direction before, so that this one may have begun earlier. */
+  readonly isFirst?: boolean;
 };
 
 /** Returns true if the same device is still read in the same direction. */

@@ -5,6 +5,7 @@
  * @source docs/reference/meter-faults.md, "Faults"
  */
 import { Turns } from "../../base/turns.ts";
+import { isAgentError } from "../../core/errors.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import { judgeAdvances, newHistory } from "../../core/metering/gapAdvance.ts";
@@ -44,6 +45,8 @@ export type MeterRecordsModules = {
   readonly context: Pick<LedgerContext, "genesis">;
   /** Without a store, the records last only as long as this run. */
   readonly meterRecordStore?: CounterSeriesStore;
+  /** Returns the interval since which the ledger had the meter without a swap when a direction was recorded. */
+  readonly enrolledSince?: (direction: MeterDirection) => Promise<number>;
   readonly clock: Clock;
   readonly logger: Logger;
 };
@@ -161,7 +164,7 @@ export class MeterRecords {
 
       // A silent meter keeps its earlier observations, which say nothing about its present direction.
       if (record && role === "grid" && record.observed.at !== before?.observed.at)
-        this.#noteDirection(record, metered.invert === true);
+        await this.#noteDirection(record, metered.invert === true);
 
       isDue ||= this.#directions !== directionsBefore;
       isDue ||= stateOf(before) !== stateOf(record) || isSwapped || finding?.isNewBase === true;
@@ -273,17 +276,39 @@ export class MeterRecords {
   }
 
   /** Keeps the direction in which a grid meter was just read, and lists the time of an earlier one. */
-  #noteDirection({ point, meter, role, serial, observed }: MeterRecord, invert: boolean): void {
+  async #noteDirection(
+    { point, meter, role, serial, observed }: MeterRecord,
+    invert: boolean,
+  ): Promise<void> {
     const now = { point, meter, role, serial, invert, since: observed.at };
     const before = this.#directions.find((one) => one.point === point && one.meter === meter);
 
     // A start in the future comes from a clock that was wrong.
-    if (before && isSameDirection(before, now) && before.since <= now.since) return;
-    this.#directions = [...this.#directions.filter((one) => one !== before), now];
+    const isSame = before !== undefined && isSameDirection(before, now);
+    if (isSame && before.since <= now.since) return;
+
+    // The ledger is asked only now, because a restored gateway may not have fetched it by its first reading.
+    const earlier = before && !isSame ? { ...before, since: await this.#startOf(before) } : undefined;
+    const isFirst = before === undefined || (isSame && before.isFirst === true);
+    this.#directions = [...this.#directions.filter((one) => one !== before), { ...now, isFirst }];
+    this.#hasUnwritten = true;
 
     const others = [...this.mismatches(), ...(this.#balances?.mismatches() ?? [])];
-    const exchanged = before && exchangedTime(before, now, others, this.#modules.context.genesis.intervalMs);
+    const exchanged =
+      earlier && exchangedTime(earlier, now, others, this.#modules.context.genesis.intervalMs);
     if (exchanged) this.#exchanged = [...this.#exchanged, exchanged].slice(-MAX_LOSSES);
+  }
+
+  /** A first record, as after an update or a restore, does not show when its direction began. */
+  async #startOf(direction: MeterDirection): Promise<number> {
+    const { enrolledSince } = this.#modules;
+    if (!direction.isFirst || enrolledSince === undefined) return direction.since;
+
+    // An unreadable block must not stop the metering. The ledger's audit reports it.
+    return enrolledSince(direction).catch((error: unknown) => {
+      if (!isAgentError(error)) throw error;
+      return direction.since;
+    });
   }
 
   /** A meter that is replaced while it stands still never catches up. */

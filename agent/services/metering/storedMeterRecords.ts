@@ -106,7 +106,9 @@ const isStored = object({
   ),
   losses: amountsOf("uncounted"),
   excesses: optional(amountsOf("overcounted")),
-  directions: optional(listOf(object({ ...METER, invert: isFlag, since: isWhole }))),
+  directions: optional(
+    listOf(object({ ...METER, invert: isFlag, since: isWhole, isFirst: optional(isFlag) })),
+  ),
   exchanged: optional(amountsOf("exchanged")),
   dropped: optional(listOf(object({ point: orNull(isText) }, "from to noticedAtMs"), MAX_LOSSES)),
   withdrawals: optional(listOf(object({}, "from sequence"))),

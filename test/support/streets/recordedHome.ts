@@ -1,6 +1,9 @@
 /** One home of a metered street whose gateway keeps records of its meters. Its connection carries 2,750 Wh an interval. */
+import { encodeBlock } from "../../../agent/core/ledger/blocks/block.ts";
+import { encodeState } from "../../../agent/core/ledger/state/state.ts";
 import type { MeterRole } from "../../../agent/core/membership/meterRoles.ts";
 import { counterFaults } from "../../../agent/services/health/counterFaults.ts";
+import { enrolledSince } from "../../../agent/services/metering/enrolledSince.ts";
 import type { MeteredMeter } from "../../../agent/services/metering/meterReader.ts";
 import { MeterRecords } from "../../../agent/services/metering/meterRecords.ts";
 import { type Flows, type HandMeter, MeteredStreet } from "./meteredStreet.ts";
@@ -10,6 +13,9 @@ export class RecordedHome {
   /** The first meter, which the tests give its defect. */
   readonly meter: HandMeter;
   file: Uint8Array | null = null;
+  /** The height of the first block that the gateway stores. */
+  base = 0;
+  readonly #snapshots = new Map<number, Uint8Array>();
 
   private constructor(roles: readonly MeterRole[], first: Partial<HandMeter>, genesis: object) {
     this.street = new MeteredStreet({ a: roles }, genesis);
@@ -39,6 +45,11 @@ export class RecordedHome {
     }
   }
 
+  /** Stores the ledger's present state as a snapshot. */
+  keepSnapshot(): void {
+    this.#snapshots.set(this.street.state.height, encodeState(this.street.state));
+  }
+
   async restart(how: "stop" | "power cut"): Promise<void> {
     if (how === "stop") await this.records.stop();
     this.street.switchOff("a");
@@ -66,7 +77,17 @@ export class RecordedHome {
 
   async #openRecords(roles = this.street.home("a").meters.map(({ role }) => role)): Promise<void> {
     const home = this.street.home("a");
+    const { street } = this;
+    const store = {
+      base: this.base,
+      block: async (at: number) => ({ block: encodeBlock(street.blocks[at - 1]!) }),
+      snapshot: async (at: number) => ({ state: this.#snapshots.get(at) }),
+      snapshotHeights: () => [...this.#snapshots.keys()].reverse(),
+    } as never;
+    const modules = { self: home.member.id, context: street.context, ledger: street, store };
+
     home.meterRecords = new MeterRecords({
+      enrolledSince: (direction) => enrolledSince(modules, direction),
       meters: roles.map((role) => ({ role }) as MeteredMeter),
       context: this.street.context,
       meterRecordStore: {

@@ -13,7 +13,15 @@ import { type MismatchPeriod, PPM, periodKey } from "../../../core/metering/mism
 import { type Part, without } from "../bills/runParts.ts";
 import { limitedEnergyIn } from "../lateEntries.ts";
 import { chargedFor } from "./doubtfulPrices.ts";
-import { addFinding, type Finding, isWithin, type MeterTime, type Span, UNKNOWN_SIZE } from "./findings.ts";
+import {
+  addFinding,
+  type Finding,
+  isWithin,
+  type MeterTime,
+  overlapsOf,
+  type Span,
+  UNKNOWN_SIZE,
+} from "./findings.ts";
 import {
   asPeriod,
   blocksIn,
@@ -104,7 +112,11 @@ async function findInPeriods(
     const isExport = directionOf(period);
     const names = meterNames(owner, period.meter);
 
-    for (const span of spans)
+    // The time before the stored blocks has no known amount, which must not cost the later time its proposal.
+    const held = overlapsOf(spans, [{ from: search.ledger.base.nextInterval, to: end }]);
+    const pruned = overlapsOf(spans, [{ from: 0, to: search.ledger.base.nextInterval }]);
+
+    for (const span of [...pruned, ...held])
       for (const { part, meter, ...open } of await unstatedTimes(search, owner, cause, span, names, isExport))
         for (const { time, figures } of await byEarlierAmounts(search, part, open))
           for (const finding of await findingsOf(search, owner, period, { ...time, meter }, part))
@@ -117,7 +129,7 @@ async function findInPeriods(
       const counters = wrongCounters(period, counted);
       return counters.length === 0 ? null : { countersAt: () => counters, until: counted.until };
     };
-    await findNeighbourTrades(search, owner, spans, meterIn, {
+    await findNeighbourTrades(search, owner, held, meterIn, {
       isCertain: cause !== "direction",
       isExport,
       names,

@@ -122,6 +122,32 @@ test("consumption that was read as feed-in is billed once the meter's direction 
   });
 });
 
+test("a period that begins before the stored blocks waits, with a proposal for the time that they cover", () =>
+  withTemporaryDirectory(async (directory) => {
+    const blocks = [{}, ...dayWith({ exported: 40 }, 10)];
+    blocks[2].late[0].signed.reading = {
+      ...lateReading(days(2, 3), correction(OAK, 0n)).signed.reading,
+      content: { ...blocks[2].late[0].signed.reading.content, from: day(2) },
+    };
+    blocks[0] = { residuals: [supplied(OAK, 1_000n, { price: 320_000n, amount: 320_000n })] };
+    const open = async (pruned) =>
+      streetAccounting(await inventedStreet(directory, { blocks, pruned, head: { policies: [{ policy }] } }));
+    await (await (await open(0)).planBills({ period: days(1, 2), corrects: false })).commit();
+
+    const period = { point: null, meter: 0, role: "grid", cause: "exchanged", factorPpm: 0, ...days(1, 3) };
+    await keepMismatches(directory, [[OAK, period]]);
+    const { doubts } = (await (await open(1)).planBills({ period: days(2, 4), corrects: false })).preview;
+
+    assert.equal(
+      doubts.map(({ account, cause, proposedCents }) => `${account} ${cause} ${proposedCents}`).sort(),
+      [
+        `0001 exchanged ${40 * 32}`,
+        `0001 exchanged ${30 * 8 + 10 * 20}`,
+        `0002 neighbour-meter ${10 * (32 - 20)}`,
+      ],
+    );
+  }));
+
 const FIRST_DAY = { from: "2027-01-01", to: "2027-01-02" };
 
 test("an adjustment for another reason leaves the doubt and its proposal", async () => {
