@@ -7,7 +7,7 @@ import { soleRoles } from "../../app/admin/soleRoles.ts";
 import { headState } from "../../app/ledger/reader/states.ts";
 import { enrolmentOnLedger } from "../../core/membership/aliases.ts";
 import { type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
-import type { RosterChange } from "../../core/membership/rosterDelta.ts";
+import { keepsKey, type RosterChange } from "../../core/membership/rosterDelta.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { readEnrolmentFile } from "../shared/options/signedInputFiles.ts";
 import { wrapped } from "../shared/terminal/text.ts";
@@ -23,6 +23,13 @@ import {
 import { soleRoleLines } from "./soleRoleLines.ts";
 
 type Flags = AdminFlags & { readonly guest?: boolean };
+
+/** Only the old gateway and its backup have the household's statement archives. */
+const STATEMENT_LINES = [
+  "statements The new gateway will lack those that are older than the street's retention.",
+  "           Ask the household to save them first, under Money or with `edso statement --csv`.",
+  "           The neighbours keep the old gateway's backup for another 60 days.",
+];
 
 export function admitCommand(dependencies: CliDependencies): Command {
   const command = new Command("admit")
@@ -103,6 +110,7 @@ async function signChange(
       ...(change.kind === "revoke" || change.kind === "rekey"
         ? openGapLines(signing.charter, change.member)
         : []),
+      ...(change.kind === "rekey" && !keepsKey(change) ? STATEMENT_LINES : []),
       ...losses,
     ],
     outcome: "it takes effect two blocks after it is included, or, with member voting, after it is approved",

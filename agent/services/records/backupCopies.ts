@@ -10,6 +10,7 @@ import { onTick } from "../../base/ticks.ts";
 import { Turns } from "../../base/turns.ts";
 import { toHex } from "../../core/bytes.ts";
 import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
+import { scheduledChanges } from "../../core/ledger/state/pendingChange.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { type CopyHead, encodeBackupIndex, ownerOf, type SignedHead } from "../../core/records/backupCopy.ts";
 import type { BackupRequest } from "../../core/records/backupMessage.ts";
@@ -141,8 +142,12 @@ export class BackupCopies implements CopiesApi {
       const isFormer =
         hasMovedOut(ledger.state, owner) || (isCurrent() && !ledger.next.roster.byId.has(owner));
 
-      // A gateway that is online at its removal has its files. For a failed one, this may be the only copy.
-      if (hasMovedOut(ledger.state, self) || (isFormer && presentGateways(this.#modules).includes(owner)))
+      // A household that moves out while its gateway is online has its files. If the gateway has failed, or is
+      // replaced by one with new keys, this may be the only copy of its statement archives.
+      const isMovingOut = scheduledChanges(ledger.state.pendingChange).some(
+        ({ change }) => change.kind === "revoke" && change.member === owner,
+      );
+      if (hasMovedOut(ledger.state, self) || (isMovingOut && presentGateways(this.#modules).includes(owner)))
         await this.#held.remove(owner);
       else if (isFormer) await this.#held.removeLater(owner);
     }

@@ -98,6 +98,7 @@ function Invite({
       {isOnline && <Notice {...own.online} />}
       <section>
         <p>{own.keeps}</p>
+        <p>{own.statements}</p>
         {unsettledSince !== null && <p>{own.gap(momentText(unsettledSince))}</p>}
         {review.isTreasurer && <p>{own.treasurer}</p>}
         {needsVote && <p>{own.vote}</p>}

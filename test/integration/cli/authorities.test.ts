@@ -72,6 +72,7 @@ test("a name refers to its current holder, and a transaction is shown as text be
       shown,
       new RegExp(`address +${address}.*rating +3600 W.*\\\\u\\{1b\\}\\[2Jall is well.*wrote`, "s"),
     );
+    assert.match(shown, /statements +The new gateway will lack .*`edso statement --csv`/s);
     for (const words of [
       ["revoke", "dep4"],
       ["issue", "--to", "dep4", "--amount", "1"],

@@ -215,6 +215,31 @@ test("a move-out frees the holders' space at once, and the removal of a dead gat
     );
   }));
 
+test("the copy stays after new keys even if the old gateway is online, because the new one lacks its archives", () =>
+  withCopies({ gateways: 6, newcomers: ["dep6"] }, async (street) => {
+    await street.write("dep1", ARCHIVE, "archive");
+    await street.pass(1);
+    const holders = street.holders();
+    assert.is(holders.length, 3);
+
+    const change = { kind: "rekey", member: idOf("dep1"), enrolment: enrolmentOf("dep6") };
+    const signed = signTransaction(street.street.context, {
+      signer: GRID_ADMIN,
+      sequence: 1,
+      content: { kind: "roster", change },
+    });
+    await street.street.gateway("dep2").agent.governance.take(signed, "taken");
+    await street.pass(4);
+    await street.skip(72);
+
+    assert.equal(street.holders(), holders);
+    assert.is((await street.api("dep2").find(idOf("dep1"))).name, `former-${idOf("dep1").slice(-8)}`);
+    for (const holder of holders) {
+      assert.is((await street.filesAt(holder))[ARCHIVE], "archive");
+      assert.ok(street.folder(holder).has("removed"), "the 60 days have begun");
+    }
+  }));
+
 test("a holder takes at most 1 GiB of one owner, and only what the owner offers for its copy", () =>
   withCopies({}, async (street) => {
     assert.is(await offer(street, "dep1", 1_074), "BACKUP_NO_ROOM");

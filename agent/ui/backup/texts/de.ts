@@ -70,7 +70,7 @@ export const de: typeof en = {
     replace: "Gateway ohne Sicherungscode ersetzen",
     replaceTitle: "Sie brauchen eine Ersatz-Einladung",
     replaceText:
-      "Bitten Sie die Verwaltung der Gemeinschaft, im Verwaltungsbereich eine für Ihren Haushalt auszustellen. Richten Sie unten die Zähler mit dem bisherigen Namen des Haushalts ein und geben Sie danach die Einladung ein. Der Haushalt behält sein Konto. Schalten Sie das alte Gateway nie wieder ein.",
+      "Bitten Sie die Verwaltung der Gemeinschaft, im Verwaltungsbereich eine für Ihren Haushalt auszustellen. Richten Sie unten die Zähler mit dem bisherigen Namen des Haushalts ein und geben Sie danach die Einladung ein. Der Haushalt behält sein Konto. Ältere Abrechnungen bleiben aber in der alten Sicherung, die die Nachbarn 60 Tage aufbewahren. Schalten Sie das alte Gateway nie wieder ein.",
     instead: "Stattdessen eine Sicherung wiederherstellen",
   },
   restore: {

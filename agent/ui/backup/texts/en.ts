@@ -66,7 +66,7 @@ export const en = {
     replace: "Replace a gateway without its backup code",
     replaceTitle: "You need a replacement invitation",
     replaceText:
-      "Ask the street’s administrator to issue one for your home, in the administration area. Set up the meters below with the home’s former name, and then enter the invitation. The home keeps its account. Never switch the old gateway on again.",
+      "Ask the street’s administrator to issue one for your home, in the administration area. Set up the meters below with the home’s former name, and then enter the invitation. The home keeps its account, but older statements stay in the old backup, which the neighbours keep for 60 days. Never switch the old gateway on again.",
     instead: "Restore a backup instead",
   },
   restore: {

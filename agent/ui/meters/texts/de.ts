@@ -102,8 +102,9 @@ export const de: typeof en = {
   },
   gateway: {
     title: (name) => (name === "" ? "Gateway ersetzen" : `Gateway von ${name} ersetzen`),
-    lead: "Dieser Weg gilt, wenn das Gateway und sein Sicherungscode verloren sind. Mit dem Code spielt der Haushalt die Sicherung ein, die seine Nachbarn aufbewahren, und behält seine Abrechnungen.",
+    lead: "Dieser Weg gilt, wenn der Haushalt neue Schlüssel braucht oder Gateway und Sicherungscode verloren sind. Ist das Gateway nur ausgefallen, spielt der Haushalt mit dem Code die Sicherung ein, die seine Nachbarn aufbewahren.",
     keeps: "Sie erstellen eine Einladung für das neue Gateway. Der Haushalt behält Namen, Konto und offene Rechnungen. Wer die Einladung hat, kann diesen Haushalt übernehmen.",
+    statements: "Dem neuen Gateway werden die älteren Abrechnungen fehlen. Funktioniert das alte Gateway noch, bitten Sie den Haushalt, vorher unter „Konto“ seine Rechnungen und die Abrechnung jedes Jahres herunterzuladen. Die Nachbarn bewahren die alte Sicherung noch 60 Tage auf.",
     gap: (time) => `Die Energie des Haushalts seit ${time} ist nicht abgerechnet. Das geschieht nachträglich für jeden Zähler, der Seriennummer und Aufgabe behält. Wird auch ein Zähler getauscht, schließen Sie zuerst die Lücke.`,
     treasurer: "Dieses Gateway führt die Rechnungen der Gemeinschaft. Übernehmen Sie danach die Buchführung auf der Sicherungsseite des neuen Gateways.",
     vote: "Die Haushalte müssen dem neuen Gateway zustimmen.",

@@ -99,8 +99,9 @@ export const en = {
   },
   gateway: {
     title: (name: string) => (name === "" ? "Replace a gateway" : `Replace the gateway of ${name}`),
-    lead: "Use this if the gateway and its backup code are both lost. With the code, the household restores the backup that its neighbours hold, and keeps its statements.",
+    lead: "Use this if the home needs new keys, or if its gateway and backup code are both lost. If the gateway has only failed, the household uses the code to restore the backup that its neighbours hold.",
     keeps: "You create an invitation for the new gateway. The home keeps its name, its account and its open bills. Anyone who has the invitation can take over this home.",
+    statements: "The new gateway will lack the older statements. If the old gateway still works, ask the household to download its bills and each year’s statement under Money first. The neighbours keep the old backup for another 60 days.",
     gap: (time: string) => `The home’s energy since ${time} is not settled. It is settled afterwards for each meter that keeps its serial number and role. If a meter is replaced too, close the gap first.`,
     treasurer: "This gateway keeps the street’s bills. Afterwards, take the accounts over on the new gateway’s backup page.",
     vote: "The households have to approve the new gateway.",
