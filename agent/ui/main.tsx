@@ -6,7 +6,7 @@ import { useLayoutEffect } from "preact/hooks";
 import { HOTSPOT_ADDRESS } from "../core/installation/wifi.ts";
 import { Frame } from "./frame/frame.tsx";
 import { onDemand } from "./frame/onDemand.tsx";
-import { owner, refreshOwner, right } from "./frame/session.ts";
+import { mustChooseLogins, owner, refreshOwner, right } from "./frame/session.ts";
 import { Dashboard } from "./home/dashboard.tsx";
 import { followEvents } from "./home/live.ts";
 import { loadTexts } from "./home/messages.ts";
@@ -22,6 +22,7 @@ const Accounts = page(
   "/accounts.css",
 );
 const ToHttps = page(async () => (await import("./signIn/httpsPage.tsx")).HttpsPage);
+const ChooseLogins = page(async () => (await import("./signIn/setPassword.tsx")).ChooseLoginsPage);
 /** The pages beside the dashboard, by the first part of their route. */
 const PAGES = new Map([
   ["accounts", Accounts],
@@ -83,6 +84,7 @@ function App(): VNode {
   const [name = ""] = routeParts();
   if (needsHttps(name)) return <ToHttps />;
   if (newCode.value !== null || (name === "access" && right.value !== "change")) return <Dashboard />;
+  if (mustChooseLogins.value) return <ChooseLogins />;
   const Page = isInWizard.value ? Wizard : (PAGES.get(name) ?? Dashboard);
   return <Page />;
 }

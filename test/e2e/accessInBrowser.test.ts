@@ -9,7 +9,7 @@ import { eventually } from "../support/base/until.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
-import { ownerCommand, PASSWORD } from "../support/web/accessWorld.ts";
+import { Browser, ownerCommand, PASSWORD } from "../support/web/accessWorld.ts";
 import { householdIn, OWN_CODE, withPage } from "../support/web/pageWorld.ts";
 
 const SECOND = "lantern meadow cobalt";
@@ -181,6 +181,45 @@ if (hasPrograms("the installer's access in the browser", "chromium"))
           await phone.sees("The gateway has no login and no update key.");
         },
       ).finally(() => browser.close());
+    }));
+
+if (hasPrograms("the question about the logins in the browser", "chromium"))
+  test("a household that already has a password chooses at its sign-in, before a backup code is requested", () =>
+    withTemporaryDirectory(async (directory) => {
+      const household = householdIn(directory, { isInStreet: () => true });
+      await withPage({ directory, household }, async ({ url }) => {
+        const secrets = { code: await ownerCommand(directory, "code"), password: PASSWORD };
+        assert.is(await new Browser().send(url, "owner/claim", secrets, { isOpen: false }), null);
+      });
+
+      const steps: string[] = [];
+      const remoteAccess: RemoteAccess = async (request) => {
+        if (request !== "list") steps.push(request);
+        const loginTimes = { kind: steps.includes("closed") ? "closed" : "always" };
+        const logins = [{ account: "installer", hasPassword: true, keys: [], hasConnect: false }];
+        const tunnel = { isAvailable: false, supportId: null, sessions: [] };
+        const access = { logins, loginTimes, tunnel, canRemoveLogins: true, updateKeys: [] };
+        return { kind: "done", access } as never;
+      };
+      const browser = await Chromium.start();
+      await withPage({ directory, household, remoteAccess }, async ({ url }) => {
+        const phone = await browser.open(`${url}/#/backup`, PHONE);
+        phone.page.on("request", (request) => {
+          if (request.url().endsWith("/recovery/code")) steps.push("backup code");
+        });
+        await phone.does(["Password", PASSWORD], "Sign in");
+        await phone.sees("When may your installer log in");
+
+        // Neither a reload nor a sign-out counts as a choice.
+        await phone.page.reload();
+        await phone.does("Sign out", ["Password", PASSWORD], "Sign in", "Save my choice");
+        await phone.sees("Choose when your installer may log in.");
+        assert.equal([await pageFlaws(phone), steps], [[], []]);
+
+        await phone.does("Only while I have opened support", "Save my choice");
+        await eventually("the backup code is requested", async () => steps.includes("backup code"));
+        assert.equal(steps, ["closed", "backup code"]);
+      }).finally(() => browser.close());
     }));
 
 test.run();

@@ -48,8 +48,8 @@ export async function setLoginTimes(
 }
 
 /**
- * Applies the choice that comes with the first password. A household that allows the logins at all times relies on no
- * protection, so a failure of root's service must not keep it from its password. That service logs its own failure.
+ * Applies the household's first choice. A household that allows the logins at all times relies on no protection, so a
+ * failure of root's service must not keep it from its dashboard. That service logs its own failure.
  *
  * @throws OwnerError `OWNER_LOGINS_UNCHANGED`
  */

@@ -39,6 +39,8 @@ const choices = z.object({
   spentCodeHash: z.hex().optional(),
   /** The hash of the backup code that the household has kept since its first password. */
   keptBackupCodeHash: z.hex().optional(),
+  /** Whether the household has decided about the installer's logins. Root stores nothing for "at all times". */
+  hasChosenLoginTimes: z.boolean().optional(),
   /** Whether anyone who can reach the web UI may view it without signing in. */
   isOpen: z.boolean(),
   /** Only {@link keepsProfile} gives the whole answer. */

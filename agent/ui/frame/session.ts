@@ -16,6 +16,10 @@ export const owner = signal<OwnerState>({
   visits: [],
 });
 export const right = computed(() => owner.value.right);
+/** True while the owner is signed in, and must first choose when the installer's logins work. */
+export const mustChooseLogins = computed(
+  () => right.value === "change" && owner.value.asksLoginTimes === true,
+);
 
 /** Counts how often a sign-out or a new password, in any tab of this browser, has ended what was signed in. */
 export const endedSignIns = signal(0);

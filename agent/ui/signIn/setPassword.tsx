@@ -1,17 +1,18 @@
-/** The screen that sets the password with the owner code or the recovery code. */
+/** The screen that sets the password with the owner code or the recovery code, and the question about the logins. */
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { recoveryCodeOf, SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
-import { endSignIn, owner } from "../frame/session.ts";
-import { Secret } from "../gateway.ts";
+import { endSignIn, owner, refreshOwner } from "../frame/session.ts";
+import { act, Secret } from "../gateway.ts";
 import { Title } from "../home/components.tsx";
 import { t } from "../home/messages.ts";
-import { actAsOwner, faultOf } from "../home/owner.ts";
-import type { Fault } from "../shared/action.ts";
+import { actAsOwner, faultOf, signOut } from "../home/owner.ts";
+import { type Fault, useAction } from "../shared/action.ts";
 import { Checkbox, Field, RadioOption, useFields } from "../shared/fields.tsx";
-import { Form, FormFault, Submit } from "../shared/form.tsx";
+import { Button, Form, FormEnd, FormFault, Submit } from "../shared/form.tsx";
 import { loadStyle } from "../shared/loadStyle.ts";
+import { useHeadingFocus, useTitle } from "../shared/route.ts";
 import { translated } from "../shared/translated.ts";
 import { continueAt, showRecoveryCode } from "./recoveryCode.tsx";
 import { OtherLinks } from "./signIn.tsx";
@@ -66,6 +67,30 @@ export function SetPassword({ linkedCode }: { readonly linkedCode: string }): VN
       <Submit>{t.door.choose}</Submit>
       <OtherLinks />
     </Form>
+  );
+}
+
+/** Asks a household that has set its password without a choice about the logins. */
+export function ChooseLoginsPage(): VNode {
+  const [loginTimes, setLoginTimes] = useState<LoginChoice>();
+  const action = useAction();
+  useTitle(logins.title);
+  useHeadingFocus(logins.title);
+
+  const save = async () => {
+    if (loginTimes === undefined) return { text: logins.missing };
+    return faultOf(await act("owner/parties/logins", { loginTimes }).finally(refreshOwner));
+  };
+  return (
+    <main class="sign-in">
+      <Form action={action} onSubmit={save}>
+        <Title>{logins.title}</Title>
+        <LoginQuestion chosen={loginTimes} onChoose={setLoginTimes} />
+        <FormEnd submitText={logins.save}>
+          <Button onClick={() => action.run(signOut)}>{t.signOut}</Button>
+        </FormEnd>
+      </Form>
+    </main>
   );
 }
 

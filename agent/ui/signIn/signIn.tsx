@@ -1,8 +1,9 @@
 /** The sign-in screen of every page. It asks for the password, the setup code or a community's access code. */
 
+import { effect } from "@preact/signals";
 import type { VNode } from "preact";
 import { secretsHolder } from "../adminKey/heldKey.ts";
-import { owner, refreshOwner, right } from "../frame/session.ts";
+import { mustChooseLogins, owner, refreshOwner, right } from "../frame/session.ts";
 import { act, Secret } from "../gateway.ts";
 import { Title } from "../home/components.tsx";
 import { t } from "../home/messages.ts";
@@ -93,9 +94,24 @@ async function byPassword(password: string): Promise<Fault | null> {
   // The accounts ask for the password before some changes.
   if (owner.value.isSite || owner.value.keepsAccounts) secretsHolder()({ password });
   if (location.hash === "#/sign-in") location.replace("#/data");
+
+  // The logins go first, because whoever has root could read the new code.
+  await loginQuestionLeft();
+
   // If this fails, Health says that the code is missing, and the next sign-in tries again.
   if (owner.value.needsBackupCode) await showBackupCode(password);
   return null;
+}
+
+/** Resolves when the owner has chosen or is signed out, and at once if the gateway does not ask. */
+function loginQuestionLeft(): Promise<void> {
+  return new Promise((resolve) => {
+    effect(function (this: { dispose(): void }) {
+      if (mustChooseLogins.value) return;
+      this.dispose();
+      resolve();
+    });
+  });
 }
 
 async function bySetupCode(code: string): Promise<Fault | null> {

@@ -36,6 +36,8 @@ export const en = {
     later:
       "You can change this under My data. Your installer’s updates continue either way, until you end them there.",
     missing: "Choose when your installer may log in.",
+    title: "Your installer’s access",
+    save: "Save my choice",
   },
   recovery: {
     title: "Replace your password",
@@ -82,6 +84,8 @@ export const de: typeof en = {
     later:
       "Sie können das unter „Meine Daten“ ändern. Die Updates Ihres Installateurs erhalten Sie in beiden Fällen, bis Sie sie dort beenden.",
     missing: "Wählen Sie, wann sich Ihr Installateur anmelden darf.",
+    title: "Zugang Ihres Installateurs",
+    save: "Auswahl speichern",
   },
   recovery: {
     title: "Passwort ersetzen",

@@ -66,6 +66,8 @@ export class Owner {
   #passwordLockout = passwordLockout();
   /** Root is asked only once, because anybody can make the web UI ask. */
   #remoteAnswer: Promise<RemoteAccessAnswer> | undefined;
+  /** Holds the household's choice until a restart if the disk takes no writes. */
+  #hasChosenLoginTimes = false;
 
   constructor(
     files: OwnerFiles,
@@ -122,14 +124,27 @@ export class Owner {
     return null;
   }
 
-  /** True until the first password, on a computer whose logins the household can limit. */
+  /** True until the household has chosen, on a computer whose logins it can limit. A first password always asks. */
   async asksLoginTimes(): Promise<boolean> {
-    if ((await this.#files.choices()).password !== null) return false;
+    const { password, hasChosenLoginTimes } = await this.#files.choices();
+    if (password !== null && (hasChosenLoginTimes || this.#hasChosenLoginTimes)) return false;
 
     // A failure of root's service must not make the choice for the household.
     this.#remoteAnswer ??= this.#remote("list");
     const answer = await this.#remoteAnswer;
-    return answer.kind === "done" ? answer.access.canRemoveLogins : answer.kind === "failed";
+    if (answer.kind !== "done") return answer.kind === "failed";
+
+    // A household whose logins are removed or limited has already decided.
+    const { canRemoveLogins, logins, loginTimes } = answer.access;
+    return canRemoveLogins && (password === null || (logins.length > 0 && loginTimes.kind === "always"));
+  }
+
+  /** Ends the question about the logins. Call it inside {@link change}. */
+  async noteLoginTimesChosen(): Promise<void> {
+    this.#hasChosenLoginTimes = true;
+
+    // The question precedes every screen, so a full disk must not keep the household from its dashboard.
+    await this.#files.choose({ hasChosenLoginTimes: true }).catch(() => {});
   }
 
   /**
@@ -161,6 +176,7 @@ export class Owner {
       if (await this.asksLoginTimes()) {
         if (loginTimes === undefined) throw new HouseholdError("PAGE_BAD_REQUEST");
         await setFirstLoginTimes({ remote: this.#remote, audit: this.#auditOf(address) }, loginTimes);
+        await this.noteLoginTimesChosen();
       }
 
       const credential = await this.#setPassword(password, { isOpen, recoveryHash });

@@ -13,7 +13,7 @@ export type OwnerState = {
   /** True if the browser uses the gateway's own HTTPS, and not a proxy's. */
   readonly isOverTls?: boolean;
   readonly hasPassword: boolean;
-  /** True if the household must choose with its password when the installer's logins work. */
+  /** True if the household has yet to choose when the installer's logins work. */
   readonly asksLoginTimes?: boolean;
   /** Present only for the owner. */
   readonly hasRecoveryCode?: boolean;

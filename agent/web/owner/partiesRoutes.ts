@@ -6,15 +6,18 @@ import {
   allowMeasurements,
   type InstallerAccess,
   removeInstaller,
+  setFirstLoginTimes,
   setLoginTimes,
 } from "../../app/access/installerAccess.ts";
 import { allowReports } from "../../app/fleet/reportsChoice.ts";
+import type { LoginTimes } from "../../ports/remoteAccess.ts";
 import { partiesView } from "../access/partiesView.ts";
 import { auditOf, isOwner } from "../access/visitors.ts";
 import { clientOf } from "../clients.ts";
 import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
 import { signInRequest } from "../requestSchemas.ts";
+import type { Owner } from "./owner.ts";
 
 const switchRequest = z.strictObject({ isAllowed: z.boolean() });
 const loginsRequest = z.strictObject({ loginTimes: z.enum(["always", "open", "closed"]) });
@@ -49,7 +52,7 @@ export function partiesRoutes(parts: PageParts): Hono {
   app.post(
     "/logins",
     withValidBody(loginsRequest, async (context, { loginTimes }) => {
-      await owner.change(() => setLoginTimes(accessOf(context, parts), loginTimes));
+      await owner.change(() => chooseLoginTimes(owner, accessOf(context, parts), loginTimes));
       return answer(context);
     }),
   );
@@ -62,11 +65,27 @@ export function partiesRoutes(parts: PageParts): Hono {
       if (verdict.kind !== "open")
         return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", modules.logger);
 
-      await owner.change(() => removeInstaller(accessOf(context, parts), keepsUpdates));
+      await owner.change(async () => {
+        await removeInstaller(accessOf(context, parts), keepsUpdates);
+        await owner.noteLoginTimesChosen();
+      });
       return answer(context);
     }),
   );
   return app;
+}
+
+async function chooseLoginTimes(
+  owner: Owner,
+  access: InstallerAccess,
+  kind: LoginTimes["kind"],
+): Promise<void> {
+  // Opening support does not decide whether the logins work without it.
+  if (kind === "open") return setLoginTimes(access, kind);
+
+  const apply = (await owner.asksLoginTimes()) ? setFirstLoginTimes : setLoginTimes;
+  await apply(access, kind);
+  await owner.noteLoginTimesChosen();
 }
 
 function accessOf(context: Context, parts: PageParts): InstallerAccess {

@@ -286,6 +286,71 @@ test("a household that allows the logins at all times gets its first password al
     }),
   ));
 
+/** Answers as root does on a prepared card whose login works at all times. */
+function cardWith(others: object = {}): RemoteAccess {
+  return async (request) => {
+    const loginTimes = { kind: ["open", "closed"].includes(request) ? request : "always" };
+    const access = { logins: [{}], updateKeys: [], canRemoveLogins: true, loginTimes, ...others };
+    return { kind: "done", access } as never;
+  };
+}
+
+const failingRoot: RemoteAccess = async () => ({ kind: "failed" });
+
+/**
+ * Sets a password without the question, as release 0.5.0 did.
+ * Returns whether the gateway asks before `act`, after it, and after a restart.
+ */
+function askedAround(
+  remoteAccess: RemoteAccess,
+  act: (owner: Browser, url: string, directory: string) => Promise<unknown> = async () => {},
+): Promise<boolean[]> {
+  return withTemporaryDirectory(async (directory) => {
+    const owner = new Browser();
+    const asked: boolean[] = [];
+    const note = async (url: string) => void asked.push((await owner.ask(url, "owner")).body.asksLoginTimes);
+    await withGateway(directory, {}, async (url) => void (await ownerAt(url, directory)));
+
+    await withGateway(directory, { remoteAccess }, async (url) => {
+      await owner.send(url, "owner/sign-in", { password: PASSWORD });
+      await note(url);
+      await act(owner, url, directory);
+      await note(url);
+    });
+
+    await withGateway(directory, { remoteAccess }, note);
+    return asked;
+  });
+}
+
+test("a household whose password is older than the question about the logins is asked until it has chosen", async () => {
+  const choose = (loginTimes: string) => (owner: Browser, url: string) =>
+    owner.ask(url, "owner/parties/logins", { loginTimes });
+  const once = [true, false, false];
+  const still = [true, true, true];
+  assert.equal(await askedAround(cardWith(), choose("closed")), once);
+  assert.equal(await askedAround(cardWith(), choose("always")), once);
+  assert.equal(await askedAround(cardWith(), choose("open")), still);
+  assert.equal(await askedAround(failingRoot, choose("closed")), still);
+  assert.equal(await askedAround(failingRoot, choose("always")), once);
+
+  const remove = (owner: Browser, url: string) =>
+    owner.send(url, "owner/parties/remove-installer", { password: PASSWORD }, { keepsUpdates: true });
+  assert.equal(await askedAround(cardWith(), remove), once);
+
+  const replacePassword = async (owner: Browser, url: string, directory: string) => {
+    const secrets = { code: await ownerCommand(directory, "code"), password: PASSWORD };
+    assert.is(await owner.send(url, "owner/claim", secrets, { isOpen: false }), "PAGE_BAD_REQUEST");
+    assert.is(await owner.send(url, "owner/claim", secrets, { isOpen: false, loginTimes: "always" }), null);
+  };
+  assert.equal(await askedAround(cardWith(), replacePassword), once);
+});
+
+test("a household with a password is not asked about logins that are removed, blocked or not the installer's", async () => {
+  for (const access of [{ logins: [] }, { loginTimes: { kind: "closed" } }, { canRemoveLogins: false }])
+    assert.equal(await askedAround(cardWith(access)), [false, false, false]);
+});
+
 const lack = await mountLack();
 if (lack !== null) leaveOut("signing out on a full disk", lack);
 else
