@@ -2,7 +2,7 @@
 
 import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
 import { baseHeight } from "../../core/membership/epoch.ts";
-import type { Height } from "../../core/units.ts";
+import { type Height, height as heightOf } from "../../core/units.ts";
 import {
   encodeSnapshotPiece,
   PIECE_FRAME_BYTES,
@@ -10,6 +10,7 @@ import {
 } from "../../core/wire/snapshotAnswer.ts";
 import type { PieceRequest } from "../../core/wire/snapshotRequest.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
+import type { IsServed } from "./servedPast.ts";
 
 /** The sources of a snapshot response. */
 export type SnapshotSources = {
@@ -24,15 +25,18 @@ const PROOF_FRAME_BYTES = 16;
 
 /**
  * Returns the requested piece, no larger than {@link SnapshotSources.maxAnswerBytes}, or null if it is not
- * available.
+ * available to the requester.
  */
 export async function answerSnapshot(
   { context, store, maxAnswerBytes }: SnapshotSources,
   { height, offset }: PieceRequest,
+  isServed: IsServed,
 ): Promise<Uint8Array | null> {
-  const at = height ?? newestToGive(context, store);
-  const snapshot = at === undefined ? null : await store.snapshot(at);
-  if (at === undefined || snapshot === null || offset >= snapshot.state.length) return null;
+  const at = height ?? newestToGive(context, store, await isServed(heightOf(1)));
+  if (at === undefined || !(await isServed(at))) return null;
+
+  const snapshot = await store.snapshot(at);
+  if (snapshot === null || offset >= snapshot.state.length) return null;
   const proof = offset === 0 ? await proofOf(store, at) : null;
   const proofBytes = proof === null ? 0 : proof.block.length + proof.certificate.length + PROOF_FRAME_BYTES;
   const availableBytes = maxAnswerBytes - PIECE_FRAME_BYTES - proofBytes;
@@ -44,11 +48,15 @@ export async function answerSnapshot(
 
 /**
  * Returns the height of the newest snapshot that may be served. One from an earlier epoch is served only if
- * the early blocks are no longer stored, because older releases refuse it. The snapshot of a block that a
+ * the requester cannot get the early blocks, because older releases refuse it. The snapshot of a block that a
  * recovery adopted without COMMITs is never served.
  */
-function newestToGive(context: LedgerContext, store: LedgerStore): Height | undefined {
-  const lowest = store.base === 0 ? baseHeight(newestEpoch(context)) + 1 : store.base;
+function newestToGive(
+  context: LedgerContext,
+  store: LedgerStore,
+  isFirstServed: boolean,
+): Height | undefined {
+  const lowest = store.base === 0 && isFirstServed ? baseHeight(newestEpoch(context)) + 1 : store.base;
   const adopted = context.epochs
     .filter(({ recovery }) => recovery !== null && recovery.prepared !== null)
     .map(baseHeight);

@@ -34,6 +34,7 @@ import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { ReadingPool } from "../pools/readingPool.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
+import type { IsServed } from "./servedPast.ts";
 
 /** The sources of a sync response. */
 export type AnswerSources = {
@@ -58,6 +59,7 @@ type Budget = (bytes: number) => boolean;
 export async function answerSummary(
   sources: AnswerSources,
   summary: SyncSummary,
+  isServed: IsServed,
 ): Promise<Omit<SyncAnswer, "nowMs">> {
   const { ledger, store, maxAnswerBytes } = sources;
   const instance = sources.instance();
@@ -66,7 +68,7 @@ export async function answerSummary(
   const answer = { head: ledger.state.height, round: instance.round, lowest };
   const nothing = { blocks: [], bodies: [], votes: [], transactions: [], readings: [] };
   if (summary.head < answer.head)
-    return { ...answer, ...nothing, ...(await forOneBehind(sources, summary, budget)) };
+    return { ...answer, ...nothing, ...(await forOneBehind(sources, summary, budget, isServed)) };
   const isSameHeight = instance.config.height === summary.head + 1;
   const level = isSameHeight ? levelWith(sources, instance, summary, budget) : {};
   return { ...answer, ...nothing, ...level, readings: readingsFor(sources, summary, budget) };
@@ -77,12 +79,19 @@ async function forOneBehind(
   sources: AnswerSources,
   summary: SyncSummary,
   budget: Budget,
+  isServed: IsServed,
 ): Promise<Partial<SyncAnswer>> {
   const { store } = sources;
   const knows = summary.knows ?? FIRST_RELEASE;
   const isRead = (block: Uint8Array) => store.rules <= knows || encodedBlockProtocolVersion(block) <= knows;
-  const blocks = await blocksAbove(sources, summary.head, budget, isRead);
+  const isWithheld = !(await isServed(heightOf(summary.head + 1)));
+  const blocks = isWithheld ? [] : await blocksAbove(sources, summary.head, budget, isRead);
+
+  // A higher `lowest` makes the requester ask for a snapshot. Every other response names the real first block, because
+  // a former treasurer or deputy prunes only once its successors say that they have its blocks.
+  if (isWithheld && store.rules <= knows) return { lowest: heightOf(Math.max(store.base, summary.head + 2)) };
   if (blocks.length > 0 || store.rules <= knows) return { blocks };
+
   // The first release blames a peer that is ahead but sends nothing, unless the peer says that it does not
   // have the block.
   return summary.knows === undefined ? { lowest: heightOf(summary.head + 2) } : { needs: store.rules };

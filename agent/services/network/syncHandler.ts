@@ -18,6 +18,7 @@ import type { Clock } from "../../ports/clock.ts";
 import type { PeerRequest, RequestHandler } from "../../ports/transport.ts";
 import { answerDirectory } from "./directoryKeeper.ts";
 import { answerRosterHistory } from "./rosterHistoryAnswerer.ts";
+import { type IsServed, isServedTo, type ServedPastSources } from "./servedPast.ts";
 import { answerSnapshot } from "./snapshotAnswerer.ts";
 import { type AnswerSources, answerSummary } from "./syncAnswerer.ts";
 
@@ -26,7 +27,7 @@ export type HandlerModules = {
   readonly context: LedgerContext;
   readonly clock: Clock;
   /** Returns the current sources for a response. */
-  readonly sources: () => AnswerSources;
+  readonly sources: () => AnswerSources & ServedPastSources;
   /** Called with the head that the requesting peer claims to have. */
   readonly onHead: (peerId: string, head: Height) => void;
   readonly onRefused: (peerId: string, refusal: Refusal) => void;
@@ -55,6 +56,7 @@ async function answer(
   outdated: Set<string>,
 ): Promise<Uint8Array | null> {
   const { roster } = context;
+  const isServed: IsServed = (at) => isServedTo(sources(), peerId, at);
 
   // Three kinds of request share this protocol.
   const directoryRequest = readDirectoryRequest(bytes);
@@ -63,7 +65,7 @@ async function answer(
   if (isSnapshotRequest(bytes)) {
     if (outdated.has(peerId)) return null;
     const read = readSnapshotRequest(bytes, roster);
-    if (read.kind === "accept") return answerFarBehind(sources(), read.value);
+    if (read.kind === "accept") return answerFarBehind(sources(), read.value, isServed);
     onRefused(peerId, read);
     return null;
   }
@@ -81,11 +83,17 @@ async function answer(
 
   // The time of the response lets the peer compare clocks, so an unset clock states none.
   onHead(peerId, read.value.head);
-  const found = await answerSummary(sources(), read.value);
+  const found = await answerSummary(sources(), read.value, isServed);
   const nowMs = clock.trust() === "unsynchronised" ? null : clock.nowMs();
   return encodeSyncAnswer({ ...found, nowMs }, roster.chainId);
 }
 
-function answerFarBehind(sources: AnswerSources, request: SnapshotRequest): Promise<Uint8Array | null> {
-  return request.kind === "piece" ? answerSnapshot(sources, request) : answerRosterHistory(sources, request);
+function answerFarBehind(
+  sources: AnswerSources,
+  request: SnapshotRequest,
+  isServed: IsServed,
+): Promise<Uint8Array | null> {
+  return request.kind === "piece"
+    ? answerSnapshot(sources, request, isServed)
+    : answerRosterHistory(sources, request);
 }

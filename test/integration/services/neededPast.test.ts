@@ -4,17 +4,22 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { billingKeepers, deputyOf } from "../../../agent/core/ledger/chain/billingKeepers.ts";
 import { NO_REVISION } from "../../../agent/core/ledger/state/treasurer.ts";
+import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
-import { height } from "../../../agent/core/units.ts";
+import { height, intervalIndex, round } from "../../../agent/core/units.ts";
+import { encodeSnapshotRequest } from "../../../agent/core/wire/snapshotRequest.ts";
+import { LONGEST_ANSWER_BYTES, readSyncAnswer } from "../../../agent/core/wire/syncAnswer.ts";
+import { encodeSyncRequest, NOTHING_HELD } from "../../../agent/core/wire/syncRequest.ts";
 import { KEEPER_CHECK_MS, LedgerKeeper } from "../../../agent/services/duties/ledgerKeeper.ts";
 import { NeededPast } from "../../../agent/services/duties/neededPast.ts";
 import { PAST_FREE_BYTES } from "../../../agent/services/network/backfill.ts";
+import { isServedTo } from "../../../agent/services/network/servedPast.ts";
 import { syncPeers } from "../../../agent/services/network/syncPeers.ts";
 import { FakeClock } from "../../support/fakes/fakeClock.ts";
 import { memoryStatements } from "../../support/fakes/memoryStatements.ts";
 import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
 import { commitPaper, paperLedger, type Wish } from "../../support/ledger/paperLedger.ts";
-import { AGED_BLOCKS, agedStreet, withArchives } from "../../support/streets/agedStreet.ts";
+import { AGED_BLOCKS, agedStreet, FAST_AGEING, withArchives } from "../../support/streets/agedStreet.ts";
 import { enrolmentOf, type MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const OPTIONS = { gateways: 6, newcomers: ["dep5", "dep6"], blocksBeforeSnapshot: null };
@@ -107,6 +112,77 @@ test("only the deputy keeps the old blocks, and gives them to the treasurer's ne
 
   assert.equal(Object.fromEntries(bases), { dep1: 0, dep2: 0, dep3: 512, dep4: 512, dep5: 512, dep6: 520 });
   assert.equal(street.gateway("dep1").storeDisk.blocks.slice(0, 512), whole.blocks.slice(0, 512));
+});
+
+test("the treasurer serves blocks and snapshots beyond the retention only from around a home's admission", async () => {
+  const street = await started(["dep1", "dep2", "dep3", "dep5", "dep6"], []);
+  await street.clock.advance(1_000);
+  const servedTo = async (name: string) => {
+    const ask = async (request: Uint8Array) => {
+      const limits = { timeoutMs: 1_000, maxAnswerBytes: LONGEST_ANSWER_BYTES };
+      const { transport } = street.gateway(name).power.modules;
+      const answer = transport.request("dep1", request, limits).catch(() => null);
+      await street.clock.advance(1_000);
+      return answer;
+    };
+    const answerAbove = async (head: number) => {
+      const blank = { ...NOTHING_HELD, round: round(0), nextInterval: intervalIndex(0) };
+      const summary = { ...blank, knows: NEWEST_PROTOCOL_VERSION, head: height(head) };
+      const answer = await ask(encodeSyncRequest(summary, context.roster));
+      const read = readSyncAnswer(answer!, context.roster.chainId, LONGEST_ANSWER_BYTES);
+      if (read.kind !== "accept") throw new Error(read.code);
+      return read.value;
+    };
+
+    const blocks: number[] = [];
+    for (const at of [1, 255, 256, 511, 512])
+      if ((await answerAbove(at - 1)).blocks.length > 0) blocks.push(at);
+    const snapshots: number[] = [];
+    for (const at of [256, 512].map(height))
+      if (await ask(encodeSnapshotRequest({ kind: "piece", height: at, offset: 0 }, context.roster)))
+        snapshots.push(at);
+
+    // A former deputy that joined late relies on this claim before it prunes.
+    return { blocks, snapshots, lowest: (await answerAbove(AGED_BLOCKS - 1)).lowest };
+  };
+  const served = [await servedTo("dep3"), await servedTo("dep5"), await servedTo("dep6")];
+  await street.stop();
+
+  assert.equal(served, [
+    { blocks: [1, 255, 256, 511, 512], snapshots: [256, 512], lowest: 1 },
+    { blocks: [256, 511, 512], snapshots: [256, 512], lowest: 1 },
+    { blocks: [512], snapshots: [512], lowest: 1 },
+  ]);
+});
+
+test("a home that joined late gets every block once it is the treasurer, and a new key keeps its household's", async () => {
+  const store = memoryStore(withArchives(whole));
+  const later = await paperLedger(context, store);
+  const sources = { context, store, ledger: later, ...FAST_AGEING };
+  const servedTo = (name: string) => Promise.all([1, 256].map((at) => isServedTo(sources, name, height(at))));
+  assert.equal(await servedTo("dep6"), [false, false]);
+
+  const change = { kind: "rekey", member: idOf("dep5"), enrolment: enrolmentOf("dep7") } as const;
+  const rekey: Wish = { content: { kind: "roster", change } };
+  for (const wish of [handover("dep6", 2), rekey, undefined, undefined, undefined])
+    await commitPaper(later, { intervals: [[]], wish });
+
+  assert.equal(await servedTo("dep6"), [true, true]);
+  assert.equal(await servedTo("dep7"), [false, true]);
+  assert.equal(await servedTo("dep5"), [false, false], "the replaced key is not on the roster");
+});
+
+test("a home that is refused the first blocks catches up from a snapshot, and does not blame its peers", async () => {
+  const street = newStreet();
+  street.gateway("dep5").space.freeBytes = PAST_FREE_BYTES - 1;
+  await started(["dep1", "dep2"], ["dep5"], street);
+  await street.clock.advance(KEEPER_CHECK_MS);
+  const { agent, log } = street.gateway("dep5");
+  const { ledger: own } = await agent.status();
+  await street.stop();
+
+  assert.equal([own.base, own.height], [512, AGED_BLOCKS]);
+  assert.not(log.events.some(({ event }) => event === "sync.peer-avoided"));
 });
 
 test("the treasurer and the deputy both report that one of them lacks blocks, until it has fetched them", async () => {

@@ -29,6 +29,7 @@ import type { Unaudited } from "../../../agent/services/ledger/ledgerOpening.ts"
 import { openChain } from "../../../agent/services/ledger/ledgerOpening.ts";
 import { pruneNewest, pruneOldest, storedHeader } from "../../../agent/services/ledger/pruning.ts";
 import { fetchBackfill } from "../../../agent/services/network/backfill.ts";
+import { answerSnapshot } from "../../../agent/services/network/snapshotAnswerer.ts";
 import { startAgent } from "../../../agent/services/startAgent.ts";
 import { failsWith } from "../../support/base/failure.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
@@ -51,7 +52,7 @@ import {
   headStateOf,
   withArchives,
 } from "../../support/streets/agedStreet.ts";
-import { askerOf } from "../../support/streets/askerOf.ts";
+import { askerOf, servesAll } from "../../support/streets/askerOf.ts";
 import { giveLedger } from "../../support/streets/longChain.ts";
 import type { StreetGateway } from "../../support/streets/memoryStreet.ts";
 import { enrolmentOf, type MemoryStreet } from "../../support/streets/memoryStreet.ts";
@@ -507,6 +508,20 @@ goingOn("fetches the previous epoch's membership history with the first blocks f
     await commitPaper(ledger, { intervals: [[]] });
     const past = await fetchBackfill(askerOf(street.context, store), ledger.state);
     assert.equal(past.kind === "accept" ? past.value.changes : past.code, whole.changes);
+  }),
+);
+
+goingOn("serves the previous epoch's snapshot to a home that may not have the first blocks", () =>
+  withTemporaryDirectory(async (directory) => {
+    const street = await streetWith(pruned);
+    const reports = await reportsOf(street, MEMBERS);
+    const run = await adminRecover(street, directory, { reports, blocks: exported });
+    adoptGenesis(street, await run.genesis());
+    const sources = { context: street.context, store: memoryStore(whole), maxAnswerBytes: 262_144 };
+    const newest = { kind: "piece", height: null, offset: 0 } as const;
+
+    assert.is(await answerSnapshot(sources, newest, servesAll), null);
+    assert.ok(await answerSnapshot(sources, newest, async (at) => at >= 512));
   }),
 );
 

@@ -8,10 +8,14 @@ import { readSyncRequest } from "../../../agent/core/wire/syncRequest.ts";
 import type { LedgerStore, StoredBlock } from "../../../agent/ports/ledgerStore.ts";
 import type { BackfillModules } from "../../../agent/services/network/backfill.ts";
 import { answerRosterHistory } from "../../../agent/services/network/rosterHistoryAnswerer.ts";
+import type { IsServed } from "../../../agent/services/network/servedPast.ts";
 import { answerSnapshot } from "../../../agent/services/network/snapshotAnswerer.ts";
 
 const MAX_ANSWER_BYTES = 262_144;
 const BLOCKS_AN_ANSWER = 10;
+
+/** Stands for a requester that may have every stored block. */
+export const servesAll: IsServed = async () => true;
 
 /** Returns the modules that fetch snapshots, the membership history and old blocks from `store`. */
 export function askerOf(
@@ -28,7 +32,7 @@ export function askerOf(
     const read = readSnapshotRequest(request, context.roster);
     if (read.kind !== "accept") return blocksFor(context, store, request, blocksAnAnswer);
     return read.value.kind === "piece"
-      ? answerSnapshot(sources, read.value)
+      ? answerSnapshot(sources, read.value, servesAll)
       : answerRosterHistory(sources, read.value);
   };
   return { ...sources, clock: { monotonicMs: () => 0, after }, ask, knows: NEWEST_PROTOCOL_VERSION };

@@ -26,7 +26,7 @@ import {
   testEnrolment,
 } from "../../../../support/ledger/chainBuilder.ts";
 import { diskOf, type PlannedChange, settleWith } from "../../../../support/ledger/changedChain.ts";
-import { askerOf } from "../../../../support/streets/askerOf.ts";
+import { askerOf, servesAll } from "../../../../support/streets/askerOf.ts";
 
 const context = testContext(5, { contracts: contractsOf(5) });
 const { chainId } = context.roster;
@@ -75,7 +75,7 @@ async function fetch(at: number, from = 0, lie: Lie = (page) => page, pageBytes 
     if (read.kind !== "accept") throw new Error(read.code);
     const request = read.value;
     if (request.kind === "piece")
-      return answerSnapshot({ context, store, maxAnswerBytes: MAX_ANSWER_BYTES }, request);
+      return answerSnapshot({ context, store, maxAnswerBytes: MAX_ANSWER_BYTES }, request, servesAll);
     const answer = await answerRosterHistory({ context, store, maxAnswerBytes: pageBytes }, request);
     if (answer === null) return null;
     assert.ok(answer.length <= pageBytes, `${answer.length}`);

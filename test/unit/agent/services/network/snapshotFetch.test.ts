@@ -16,6 +16,7 @@ import { fetchSnapshot, MAX_WAIT_MS } from "../../../../../agent/services/networ
 import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 import { memoryStore } from "../../../../support/fakes/memoryStore.ts";
 import { ChainBuilder, testContext } from "../../../../support/ledger/chainBuilder.ts";
+import { servesAll } from "../../../../support/streets/askerOf.ts";
 
 const test = suite("fetching a snapshot");
 
@@ -49,7 +50,7 @@ async function fetch(lie: Lie = (piece) => piece, above = 0, tookMs = 0) {
     if (request.kind === "trail") return encodeRosterHistoryPage({ entries: [], hasMore: false }, chainId);
     requests.push(request);
     const maxAnswerBytes = request.offset === 0 ? FIRST_BYTES : MAX_ANSWER_BYTES;
-    const answer = await answerSnapshot({ context, store, maxAnswerBytes }, request);
+    const answer = await answerSnapshot({ context, store, maxAnswerBytes }, request, servesAll);
     if (answer === null) return null;
     assert.ok(answer.length <= maxAnswerBytes, `${answer.length}`);
     const piece = readSnapshotPiece(answer, chainId, maxAnswerBytes);
@@ -136,17 +137,25 @@ test("valid answers that take too long in total end the fetch without blame", as
 
 test("sends nothing for a height without a snapshot, beyond the end, or when a piece does not fit a frame", async () => {
   const sources = { context, store, maxAnswerBytes: FIRST_BYTES };
-  assert.is(await answerSnapshot(sources, { kind: "piece", height: height(7), offset: 0 }), null);
+  assert.is(await answerSnapshot(sources, { kind: "piece", height: height(7), offset: 0 }, servesAll), null);
   assert.is(
-    await answerSnapshot(sources, { kind: "piece", height: entry.height, offset: state.length }),
+    await answerSnapshot(sources, { kind: "piece", height: entry.height, offset: state.length }, servesAll),
     null,
   );
   assert.is(
-    await answerSnapshot({ ...sources, maxAnswerBytes: 1_000 }, { kind: "piece", height: null, offset: 0 }),
+    await answerSnapshot(
+      { ...sources, maxAnswerBytes: 1_000 },
+      { kind: "piece", height: null, offset: 0 },
+      servesAll,
+    ),
     null,
   );
   assert.is(
-    await answerSnapshot({ ...sources, store: memoryStore() }, { kind: "piece", height: null, offset: 0 }),
+    await answerSnapshot(
+      { ...sources, store: memoryStore() },
+      { kind: "piece", height: null, offset: 0 },
+      servesAll,
+    ),
     null,
   );
 });
