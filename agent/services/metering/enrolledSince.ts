@@ -13,7 +13,7 @@ import { meteringPointsOf, rosterOf } from "../../core/membership/roster.ts";
 import { height } from "../../core/units.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
-import type { MeterDirection } from "./meterDirections.ts";
+import type { MeterDirection } from "./storedMeterRecords.ts";
 
 /** The dependencies of {@link enrolledSince}. */
 export type EnrolledSinceModules = {

@@ -4,20 +4,85 @@
  *
  * @source docs/reference/meter-faults.md, "A corrected direction"
  */
+import { isAgentError } from "../../core/errors.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import { areOfOneDevice } from "../../core/metering/sameSerial.ts";
 import { NO_FLOWS } from "../../core/metering/uncountedEnergy.ts";
+import {
+  MAX_LOSSES,
+  type MeterDirection,
+  type MeterRecord,
+  type StoredRecords,
+} from "./storedMeterRecords.ts";
 
-/** A grid meter's `invert`, and the first boundary at which the device was read with it. */
-export type MeterDirection = Pick<CounterMismatch, "point" | "meter" | "role" | "serial"> & {
-  readonly invert: boolean;
-  readonly since: number;
-  /** True if the meter had no recorded direction before, so that this one may have begun earlier. */
-  readonly isFirst?: boolean;
+/** The dependencies of {@link MeterDirections}. */
+export type MeterDirectionsModules = {
+  readonly context: Pick<LedgerContext, "genesis">;
+  /** Returns the interval since which the ledger had the meter without a swap when a direction was recorded. */
+  readonly enrolledSince?: (direction: MeterDirection) => Promise<number>;
 };
 
+type Stored = Required<Pick<StoredRecords, "directions" | "exchanged">>;
+
+/** Keeps the direction of each grid meter, and the times of the directions that were corrected. */
+export class MeterDirections {
+  readonly #modules: MeterDirectionsModules;
+  readonly #mismatches: () => readonly CounterMismatch[];
+  #stored: Stored = { directions: [], exchanged: [] };
+
+  /** @param mismatches returns all mismatches that the gateway reports */
+  constructor(modules: MeterDirectionsModules, mismatches: () => readonly CounterMismatch[]) {
+    this.#modules = modules;
+    this.#mismatches = mismatches;
+  }
+
+  get stored(): Stored {
+    return this.#stored;
+  }
+
+  restore({ directions = [], exchanged = [] }: Partial<Stored>): void {
+    this.#stored = { directions, exchanged };
+  }
+
+  /** Notes the direction in which a grid meter was just read. Returns true if there is something new to store. */
+  async note({ point, meter, role, serial, observed }: MeterRecord, invert: boolean): Promise<boolean> {
+    const now = { point, meter, role, serial, invert, since: observed.at };
+    const before = this.#stored.directions.find((one) => one.point === point && one.meter === meter);
+
+    // A start in the future comes from a clock that was wrong.
+    const isSame = before !== undefined && isSameDirection(before, now);
+    if (isSame && before.since <= now.since) return false;
+
+    // The ledger is asked only now, because a restored gateway may not have fetched it by its first reading.
+    const earlier = before && !isSame ? { ...before, since: await this.#startOf(before) } : undefined;
+    const time =
+      earlier && exchangedTime(earlier, now, this.#mismatches(), this.#modules.context.genesis.intervalMs);
+
+    const { directions, exchanged } = this.#stored;
+    const isFirst = before === undefined || (isSame && before.isFirst === true);
+    this.#stored = {
+      directions: [...directions.filter((one) => one !== before), { ...now, isFirst }],
+      exchanged: time ? [...exchanged, time].slice(-MAX_LOSSES) : exchanged,
+    };
+    return true;
+  }
+
+  /** A first record, as after an update or a restore, does not show when its direction began. */
+  async #startOf(direction: MeterDirection): Promise<number> {
+    const { enrolledSince } = this.#modules;
+    if (!direction.isFirst || enrolledSince === undefined) return direction.since;
+
+    // An unreadable block must not stop the metering. The ledger's audit reports it.
+    return enrolledSince(direction).catch((error: unknown) => {
+      if (!isAgentError(error)) throw error;
+      return direction.since;
+    });
+  }
+}
+
 /** Returns true if the same device is still read in the same direction. */
-export function isSameDirection(before: MeterDirection, now: MeterDirection): boolean {
+function isSameDirection(before: MeterDirection, now: MeterDirection): boolean {
   return before.invert === now.invert && areOfOneDevice(before.serial, now.serial);
 }
 

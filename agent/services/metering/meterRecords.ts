@@ -5,8 +5,6 @@
  * @source docs/reference/meter-faults.md, "Faults"
  */
 import { Turns } from "../../base/turns.ts";
-import { isAgentError } from "../../core/errors.ts";
-import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import { judgeAdvances, newHistory } from "../../core/metering/gapAdvance.ts";
 import type { SampledPower } from "../../core/metering/intervalContent.ts";
@@ -27,7 +25,7 @@ import { HOUR_MS } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { exchangedTime, isSameDirection, type MeterDirection } from "./meterDirections.ts";
+import { MeterDirections, type MeterDirectionsModules } from "./meterDirections.ts";
 import type { MeteredMeter } from "./meterReader.ts";
 import type { Withdrawal } from "./misdated.ts";
 import {
@@ -39,14 +37,11 @@ import {
 } from "./storedMeterRecords.ts";
 
 /** The dependencies of {@link MeterRecords}. */
-export type MeterRecordsModules = {
+export type MeterRecordsModules = MeterDirectionsModules & {
   readonly meters: readonly MeteredMeter[];
   readonly pointMeters?: readonly MeteredMeter[];
-  readonly context: Pick<LedgerContext, "genesis">;
   /** Without a store, the records last only as long as this run. */
   readonly meterRecordStore?: CounterSeriesStore;
-  /** Returns the interval since which the ledger had the meter without a swap when a direction was recorded. */
-  readonly enrolledSince?: (direction: MeterDirection) => Promise<number>;
   readonly clock: Clock;
   readonly logger: Logger;
 };
@@ -74,8 +69,7 @@ export class MeterRecords {
   readonly #turns = new Turns();
   #losses: readonly CounterMismatch[] = [];
   #excesses: readonly CounterMismatch[] = [];
-  #directions: readonly MeterDirection[] = [];
-  #exchanged: readonly CounterMismatch[] = [];
+  readonly #directions: MeterDirections;
   /** The records as an earlier run has left them. */
   #stored: readonly MeterRecord[] = [];
   #dropped: readonly DroppedGap[] = [];
@@ -86,6 +80,8 @@ export class MeterRecords {
 
   constructor(modules: MeterRecordsModules) {
     this.#modules = modules;
+    const mismatches = () => [...this.mismatches(), ...(this.#balances?.mismatches() ?? [])];
+    this.#directions = new MeterDirections(modules, mismatches);
   }
 
   /** Reads the stored records, and drops those of meters that are no longer configured. */
@@ -96,8 +92,7 @@ export class MeterRecords {
     if (bytes && !stored) logger.warn("meter.records-damaged", { bytes: bytes.length });
     this.#losses = stored?.losses ?? [];
     this.#excesses = stored?.excesses ?? [];
-    this.#directions = stored?.directions ?? [];
-    this.#exchanged = stored?.exchanged ?? [];
+    this.#directions.restore(stored ?? {});
     this.#dropped = stored?.dropped ?? [];
     this.#withdrawals = stored?.withdrawals ?? [];
     const records = stored?.meters ?? [];
@@ -145,7 +140,6 @@ export class MeterRecords {
   ): Promise<void> {
     const lossesBefore = this.#losses;
     const excessesBefore = this.#excesses;
-    const directionsBefore = this.#directions;
     let isDue = this.#modules.clock.monotonicMs() - this.#writtenAtMs >= WRITE_EVERY_MS;
     for (const [meter, metered] of meters.entries()) {
       const { point = null, role } = metered;
@@ -163,10 +157,10 @@ export class MeterRecords {
       this.#hasUnwritten = true;
 
       // A silent meter keeps its earlier observations, which say nothing about its present direction.
-      if (record && role === "grid" && record.observed.at !== before?.observed.at)
-        await this.#noteDirection(record, metered.invert === true);
+      const isRead = record && role === "grid" && record.observed.at !== before?.observed.at;
+      if (isRead && (await this.#directions.note(record, metered.invert === true)))
+        isDue = this.#hasUnwritten = true;
 
-      isDue ||= this.#directions !== directionsBefore;
       isDue ||= stateOf(before) !== stateOf(record) || isSwapped || finding?.isNewBase === true;
       // After a power cut, a record from before a step back of the clock would leave too little time for the energy.
       isDue ||= (observed?.at ?? Infinity) < (before?.observed.at ?? 0);
@@ -232,7 +226,7 @@ export class MeterRecords {
     return [
       ...losses.filter(({ implied }) => implied.importWh + implied.exportWh >= LEAST_LOSS_WH),
       ...this.#excesses,
-      ...this.#exchanged,
+      ...this.#directions.stored.exchanged,
       ...standing,
     ];
   }
@@ -273,42 +267,6 @@ export class MeterRecords {
       this.#excesses = joinedLosses([...this.#excesses, excess]).slice(-MAX_LOSSES);
     }
     return { ...record, histories };
-  }
-
-  /** Keeps the direction in which a grid meter was just read, and lists the time of an earlier one. */
-  async #noteDirection(
-    { point, meter, role, serial, observed }: MeterRecord,
-    invert: boolean,
-  ): Promise<void> {
-    const now = { point, meter, role, serial, invert, since: observed.at };
-    const before = this.#directions.find((one) => one.point === point && one.meter === meter);
-
-    // A start in the future comes from a clock that was wrong.
-    const isSame = before !== undefined && isSameDirection(before, now);
-    if (isSame && before.since <= now.since) return;
-
-    // The ledger is asked only now, because a restored gateway may not have fetched it by its first reading.
-    const earlier = before && !isSame ? { ...before, since: await this.#startOf(before) } : undefined;
-    const isFirst = before === undefined || (isSame && before.isFirst === true);
-    this.#directions = [...this.#directions.filter((one) => one !== before), { ...now, isFirst }];
-    this.#hasUnwritten = true;
-
-    const others = [...this.mismatches(), ...(this.#balances?.mismatches() ?? [])];
-    const exchanged =
-      earlier && exchangedTime(earlier, now, others, this.#modules.context.genesis.intervalMs);
-    if (exchanged) this.#exchanged = [...this.#exchanged, exchanged].slice(-MAX_LOSSES);
-  }
-
-  /** A first record, as after an update or a restore, does not show when its direction began. */
-  async #startOf(direction: MeterDirection): Promise<number> {
-    const { enrolledSince } = this.#modules;
-    if (!direction.isFirst || enrolledSince === undefined) return direction.since;
-
-    // An unreadable block must not stop the metering. The ledger's audit reports it.
-    return enrolledSince(direction).catch((error: unknown) => {
-      if (!isAgentError(error)) throw error;
-      return direction.since;
-    });
   }
 
   /** A meter that is replaced while it stands still never catches up. */
@@ -372,8 +330,7 @@ export class MeterRecords {
         meters: [...this.#records.values()],
         losses: this.#losses,
         excesses: this.#excesses,
-        directions: this.#directions,
-        exchanged: this.#exchanged,
+        ...this.#directions.stored,
         dropped: this.#dropped,
         withdrawals: this.#withdrawals,
       });

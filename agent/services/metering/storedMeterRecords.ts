@@ -7,7 +7,6 @@ import type { IntervalRun } from "../../core/metering/droppedGaps.ts";
 import type { RegisterHistory } from "../../core/metering/gapAdvance.ts";
 import { HOURS_PER_DAY, type Observations } from "../../core/metering/observations.ts";
 import type { GeneratorBaseline } from "../../core/metering/uncountedEnergy.ts";
-import type { MeterDirection } from "./meterDirections.ts";
 import type { Withdrawal } from "./misdated.ts";
 import {
   ENERGIES,
@@ -34,6 +33,14 @@ export type MeterRecord = Pick<CounterMismatch, "point" | "meter" | "role" | "se
 
 /** A gap that the ledger has dropped. `point` is null for the gateway's own home. */
 export type DroppedGap = IntervalRun & { readonly point: string | null; readonly noticedAtMs: number };
+
+/** A grid meter's `invert`, and the first boundary at which the device was read with it. */
+export type MeterDirection = Pick<CounterMismatch, "point" | "meter" | "role" | "serial"> & {
+  readonly invert: boolean;
+  readonly since: number;
+  /** True if the meter had no recorded direction before, so that this one may have begun earlier. */
+  readonly isFirst?: boolean;
+};
 
 /** The contents of the file. */
 export type StoredRecords = {
