@@ -99,6 +99,7 @@ export class LedgerKeeper {
   #isStopped = false;
   #pastDueMs = 0;
   #pastFailures = 0;
+  #wasKeeper = false;
   #diskUsage: DiskUsageView | null = null;
   #lacking: MemberId | null = null;
   #sizes: { readonly blocks: string; readonly stored: StoredSizes } | null = null;
@@ -274,6 +275,11 @@ export class LedgerKeeper {
   /** Picks a peer to ask for old blocks, or returns null if none should be asked now. */
   #choosePeer(): PeerStatus | null {
     const { store, transport, peers, clock, random, isBehind } = this.#modules;
+
+    // Peers may withhold old blocks until the ledger names this gateway, so the earlier failures must not delay it.
+    const isKeeper = this.#needed.isKeeper();
+    if (isKeeper && !this.#wasKeeper && this.#pastFailures > 0) this.#pastFailures = this.#pastDueMs = 0;
+    this.#wasKeeper = isKeeper;
     if (this.#needed.isComplete) return null;
 
     const hasFreeSpace = (this.#diskUsage?.freeBytes ?? 0) >= PAST_FREE_BYTES;

@@ -59,13 +59,13 @@ export class NeededPast {
 
   /** Returns the fewest days of blocks to keep, whatever the policy says. */
   leastKeptDays(): number {
-    const isFormerKeeper = !this.#isKeeper() && this.awaitsSuccessors();
+    const isFormerKeeper = !this.isKeeper() && this.awaitsSuccessors();
     return Math.max(isFormerKeeper ? BILLING_KEEP_DAYS : 0, this.leastFetchedDays());
   }
 
   /** Returns the fewest days of blocks to fetch. A former keeper only keeps what it has. */
   leastFetchedDays(): number {
-    return Math.max(this.#isKeeper() ? BILLING_KEEP_DAYS : 0, this.#modules.leastKeptDays?.() ?? 0);
+    return Math.max(this.isKeeper() ? BILLING_KEEP_DAYS : 0, this.#modules.leastKeptDays?.() ?? 0);
   }
 
   /** Returns true for a former keeper that may have one of the last two copies of a block. */
@@ -90,7 +90,7 @@ export class NeededPast {
 
   /** Returns the peer ids of the keepers with which this gateway exchanges or compares old blocks. */
   keepersToReach(): readonly string[] {
-    const isInvolved = this.#isKeeper() || this.#lastKeepersWithSelf() !== undefined;
+    const isInvolved = this.isKeeper() || this.#lastKeepersWithSelf() !== undefined;
     return isInvolved ? this.#otherKeepers() : [];
   }
 
@@ -179,10 +179,11 @@ export class NeededPast {
   }
 
   #keepsForBills(): boolean {
-    return this.#isKeeper() || (this.#modules.leastKeptDays?.() ?? 0) > 0;
+    return this.isKeeper() || (this.#modules.leastKeptDays?.() ?? 0) > 0;
   }
 
-  #isKeeper(): boolean {
+  /** Returns true if the ledger names this gateway as one that keeps the blocks for bills. */
+  isKeeper(): boolean {
     const { context, ledger, enrolled } = this.#modules;
     // A treasurer that has moved out without a handover still has to bill.
     if (ledger.state.treasurer?.gateway === enrolled.id) return true;

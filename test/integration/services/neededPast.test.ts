@@ -238,6 +238,47 @@ test("the deputy does not report blocks once it has heard that the treasurer lac
   assert.is(await lackingWhenTreasurerBeginsAt(null), idOf("dep2"));
 });
 
+test("a home whose requests for old blocks have failed asks again as soon as it is the treasurer", async () => {
+  const clock = new FakeClock();
+  const store = memoryStore(withArchives(whole));
+  const later = await paperLedger(context, store);
+  let requests = 0;
+  const keeper = new LedgerKeeper({
+    context,
+    clock,
+    ledger: later,
+    peers: syncPeers(clock, Math.random),
+    enrolled: { name: "dep6", id: idOf("dep6") },
+    store: { ...store, base: 512 },
+    disk: { status: async () => ({ freeBytes: PAST_FREE_BYTES }) },
+    transport: {
+      maxAnswerBytes: LONGEST_ANSWER_BYTES,
+      peers: () => [{ peerId: "dep1", connected: true }],
+      request: async () => {
+        requests += 1;
+        return null;
+      },
+    },
+    releases: { own: NEWEST_PROTOCOL_VERSION },
+    leastKeptDays: () => 800,
+    random: () => 0,
+    isBehind: () => false,
+    onFault: (error) => assert.unreachable(error.stack),
+  } as never);
+  const requestsIn = async (minutes: number) => {
+    requests = 0;
+    await clock.advance(minutes * KEEPER_CHECK_MS);
+    return requests;
+  };
+
+  await keeper.start();
+  assert.ok(await requestsIn(100));
+  assert.is(await requestsIn(5), 0, "the wait has grown");
+  await commitPaper(later, { intervals: [[]], wish: handover("dep6", 2) });
+  assert.ok(await requestsIn(5));
+  keeper.stop();
+});
+
 test("the deputy is a founder that votes, and another voter only if there is none", () => {
   const { state } = ledger;
   const deputyWithout = (...names: string[]) =>
