@@ -51,17 +51,20 @@ export async function setLoginTimes(
  * Applies the household's first choice. A household that allows the logins at all times relies on no protection, so a
  * failure of root's service must not keep it from its dashboard. That service logs its own failure.
  *
+ * @returns false if root has not confirmed the choice
  * @throws OwnerError `OWNER_LOGINS_UNCHANGED`
  */
 export async function setFirstLoginTimes(
   access: Pick<InstallerAccess, "remote" | "audit">,
   kind: "always" | "closed",
-): Promise<void> {
+): Promise<boolean> {
   try {
     await setLoginTimes(access, kind);
+    return true;
   } catch (error) {
     const isUnchanged = error instanceof OwnerError && error.code === "OWNER_LOGINS_UNCHANGED";
     if (!isUnchanged || kind === "closed") throw error;
+    return false;
   }
 }
 

@@ -136,12 +136,23 @@ export class Owner {
 
     // A household whose logins are removed or limited has already decided.
     const { canRemoveLogins, logins, loginTimes } = answer.access;
-    return canRemoveLogins && (password === null || (logins.length > 0 && loginTimes.kind === "always"));
+    if (password === null) return canRemoveLogins;
+    if (canRemoveLogins && logins.length > 0 && loginTimes.kind === "always") return true;
+
+    // This spares every later visit the wait for root. The caller may hold the turn, so the write is not awaited.
+    this.#hasChosenLoginTimes = true;
+    void this.change(() => this.noteLoginTimesChosen());
+    return false;
   }
 
-  /** Ends the question about the logins. Call it inside {@link change}. */
-  async noteLoginTimesChosen(): Promise<void> {
+  /**
+   * Ends the question about the logins. Call it inside {@link change}.
+   *
+   * @param isConfirmed false if root has failed, so that the household had no real choice and is asked at a later visit
+   */
+  async noteLoginTimesChosen(isConfirmed = true): Promise<void> {
     this.#hasChosenLoginTimes = true;
+    if (!isConfirmed) return;
 
     // The question precedes every screen, so a full disk must not keep the household from its dashboard.
     await this.#files.choose({ hasChosenLoginTimes: true }).catch(() => {});
@@ -175,8 +186,8 @@ export class Owner {
       // The logins go first, because whoever has root could read the new codes.
       if (await this.asksLoginTimes()) {
         if (loginTimes === undefined) throw new HouseholdError("PAGE_BAD_REQUEST");
-        await setFirstLoginTimes({ remote: this.#remote, audit: this.#auditOf(address) }, loginTimes);
-        await this.noteLoginTimesChosen();
+        const access = { remote: this.#remote, audit: this.#auditOf(address) };
+        await this.noteLoginTimesChosen(await setFirstLoginTimes(access, loginTimes));
       }
 
       const credential = await this.#setPassword(password, { isOpen, recoveryHash });

@@ -83,8 +83,8 @@ async function chooseLoginTimes(
   // Opening support does not decide whether the logins work without it.
   if (kind === "open") return setLoginTimes(access, kind);
 
-  const apply = (await owner.asksLoginTimes()) ? setFirstLoginTimes : setLoginTimes;
-  await apply(access, kind);
+  if (await owner.asksLoginTimes()) return owner.noteLoginTimesChosen(await setFirstLoginTimes(access, kind));
+  await setLoginTimes(access, kind);
   await owner.noteLoginTimesChosen();
 }
 

@@ -13,6 +13,7 @@ import { DAY_MS } from "../../../agent/core/units.ts";
 import type { RemoteAccess } from "../../../agent/ports/remoteAccess.ts";
 import type { AgentState } from "../../../agent/web/pageState.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventually } from "../../support/base/until.ts";
 import { edso, NOW_MS } from "../../support/commands/cliWorld.ts";
 import { FakeFounding } from "../../support/fakes/fakeFounding.ts";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
@@ -332,7 +333,7 @@ test("a household whose password is older than the question about the logins is 
   assert.equal(await askedAround(cardWith(), choose("always")), once);
   assert.equal(await askedAround(cardWith(), choose("open")), still);
   assert.equal(await askedAround(failingRoot, choose("closed")), still);
-  assert.equal(await askedAround(failingRoot, choose("always")), once);
+  assert.equal(await askedAround(failingRoot, choose("always")), [true, false, true]);
 
   const remove = (owner: Browser, url: string) =>
     owner.send(url, "owner/parties/remove-installer", { password: PASSWORD }, { keepsUpdates: true });
@@ -347,8 +348,16 @@ test("a household whose password is older than the question about the logins is 
 });
 
 test("a household with a password is not asked about logins that are removed, blocked or not the installer's", async () => {
-  for (const access of [{ logins: [] }, { loginTimes: { kind: "closed" } }, { canRemoveLogins: false }])
-    assert.equal(await askedAround(cardWith(access)), [false, false, false]);
+  for (const access of [{ logins: [] }, { loginTimes: { kind: "closed" } }, { canRemoveLogins: false }]) {
+    let requests = 0;
+    const counted: RemoteAccess = (request) => ++requests && cardWith(access)(request);
+    const isStored = (directory: string) => async () =>
+      (await new OwnerFiles(directory).choices()).hasChosenLoginTimes === true;
+    const asked = await askedAround(counted, (_owner, _url, directory) =>
+      eventually("the answer is stored", isStored(directory)),
+    );
+    assert.equal([asked, requests], [[false, false, false], 1]);
+  }
 });
 
 const lack = await mountLack();
