@@ -68,6 +68,8 @@ export class Owner {
   #remoteAnswer: Promise<RemoteAccessAnswer> | undefined;
   /** Holds the household's choice until a restart if the disk takes no writes. */
   #hasChosenLoginTimes = false;
+  /** True if root has shown that there is nothing to choose. */
+  #needsNoQuestion = false;
 
   constructor(
     files: OwnerFiles,
@@ -137,12 +139,8 @@ export class Owner {
     // A household whose logins are removed or limited has already decided.
     const { canRemoveLogins, logins, loginTimes } = answer.access;
     if (password === null) return canRemoveLogins;
-    if (canRemoveLogins && logins.length > 0 && loginTimes.kind === "always") return true;
-
-    // This spares every later visit the wait for root. The caller may hold the turn, so the write is not awaited.
-    this.#hasChosenLoginTimes = true;
-    void this.change(() => this.noteLoginTimesChosen());
-    return false;
+    this.#needsNoQuestion = !canRemoveLogins || logins.length === 0 || loginTimes.kind !== "always";
+    return !this.#needsNoQuestion;
   }
 
   /**
@@ -152,10 +150,9 @@ export class Owner {
    */
   async noteLoginTimesChosen(isConfirmed = true): Promise<void> {
     this.#hasChosenLoginTimes = true;
-    if (!isConfirmed) return;
 
     // The question precedes every screen, so a full disk must not keep the household from its dashboard.
-    await this.#files.choose({ hasChosenLoginTimes: true }).catch(() => {});
+    await this.#files.choose({ hasChosenLoginTimes: isConfirmed }).catch(() => {});
   }
 
   /**
@@ -199,7 +196,14 @@ export class Owner {
   }
 
   checkPassword(typed: string, client: Client): Promise<OwnerVerdict> {
-    return this.#turns.take(() => this.#checked(typed, client));
+    return this.#turns.take(async () => {
+      const verdict = await this.#checked(typed, client);
+
+      // This spares later visits the wait for root. Only the owner may cause a write.
+      if (verdict.kind === "open" && this.#needsNoQuestion && !this.#hasChosenLoginTimes)
+        await this.noteLoginTimesChosen();
+      return verdict;
+    });
   }
 
   /** @throws HouseholdError `PAGE_PASSWORD_WEAK` */

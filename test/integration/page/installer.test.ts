@@ -13,7 +13,6 @@ import { DAY_MS } from "../../../agent/core/units.ts";
 import type { RemoteAccess } from "../../../agent/ports/remoteAccess.ts";
 import type { AgentState } from "../../../agent/web/pageState.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
-import { eventually } from "../../support/base/until.ts";
 import { edso, NOW_MS } from "../../support/commands/cliWorld.ts";
 import { FakeFounding } from "../../support/fakes/fakeFounding.ts";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
@@ -345,17 +344,19 @@ test("a household whose password is older than the question about the logins is 
     assert.is(await owner.send(url, "owner/claim", secrets, { isOpen: false, loginTimes: "always" }), null);
   };
   assert.equal(await askedAround(cardWith(), replacePassword), once);
+
+  const afterEarlierHousehold = async (owner: Browser, url: string, directory: string) => {
+    await new OwnerFiles(directory).choose({ password: null, hasChosenLoginTimes: true });
+    await replacePassword(owner, url, directory);
+  };
+  assert.equal(await askedAround(failingRoot, afterEarlierHousehold), [true, false, true]);
 });
 
 test("a household with a password is not asked about logins that are removed, blocked or not the installer's", async () => {
   for (const access of [{ logins: [] }, { loginTimes: { kind: "closed" } }, { canRemoveLogins: false }]) {
     let requests = 0;
     const counted: RemoteAccess = (request) => ++requests && cardWith(access)(request);
-    const isStored = (directory: string) => async () =>
-      (await new OwnerFiles(directory).choices()).hasChosenLoginTimes === true;
-    const asked = await askedAround(counted, (_owner, _url, directory) =>
-      eventually("the answer is stored", isStored(directory)),
-    );
+    const asked = await askedAround(counted);
     assert.equal([asked, requests], [[false, false, false], 1]);
   }
 });
