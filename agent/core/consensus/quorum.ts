@@ -6,6 +6,7 @@
  * @source Bracha & Toueg 1985 (n ≥ 3f + 1); EEA QBFT v1 §"quorum" (⌈(n + f + 1) / 2⌉); docs/reference/protocol/consensus.md, "Quorum"
  */
 import { ConsensusError } from "./consensusError.ts";
+import { faultyAmong, quorumAmong } from "./quorumFormulas.ts";
 
 /** The maximum number of voters in a street. */
 export const MAX_VOTERS = 200;
@@ -16,9 +17,7 @@ export const MAX_VOTERS = 200;
  * @throws ConsensusError `CONSENSUS_VOTER_COUNT` unless `voterCount` is in 1…200
  */
 export function maxFaulty(voterCount: number): number {
-  if (!Number.isInteger(voterCount) || voterCount < 1 || voterCount > MAX_VOTERS)
-    throw new ConsensusError("CONSENSUS_VOTER_COUNT", { voterCount, maxVoters: MAX_VOTERS });
-  return Math.floor((voterCount - 1) / 3);
+  return faultyAmong(checked(voterCount));
 }
 
 /**
@@ -27,5 +26,11 @@ export function maxFaulty(voterCount: number): number {
  * @throws ConsensusError `CONSENSUS_VOTER_COUNT` unless `voterCount` is in 1…200
  */
 export function quorum(voterCount: number): number {
-  return Math.ceil((voterCount + maxFaulty(voterCount) + 1) / 2);
+  return quorumAmong(checked(voterCount));
+}
+
+function checked(voterCount: number): number {
+  if (!Number.isInteger(voterCount) || voterCount < 1 || voterCount > MAX_VOTERS)
+    throw new ConsensusError("CONSENSUS_VOTER_COUNT", { voterCount, maxVoters: MAX_VOTERS });
+  return voterCount;
 }

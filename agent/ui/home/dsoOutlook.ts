@@ -1,7 +1,7 @@
 /** Decides what the dashboard can truthfully say about the DSO and its replacement. */
 
 import type { HomeView, NowView } from "../../api/household/now.ts";
-import { quorum } from "../../core/consensus/quorum.ts";
+import { quorumAmong } from "../../core/consensus/quorumFormulas.ts";
 
 export type DsoOutlook = "stopped" | "electing" | "offline" | "alone" | "needed" | "replaceable";
 
@@ -10,7 +10,7 @@ export function dsoOutlook(
   { dso, voters }: Pick<HomeView, "dso" | "voters">,
   health: NowView["health"],
 ): DsoOutlook {
-  const needed = quorum(voters.total);
+  const needed = quorumAmong(voters.total);
   if (voters.connected < needed) return "stopped";
   if (dso === null) return "electing";
 

@@ -17,9 +17,9 @@ export const AGREEMENT_BUGS: readonly PlantedBug[] = [
     name: "quorum of 2f + 1",
     patches: [
       {
-        file: `${CORE}/quorum.ts`,
-        from: "Math.ceil((voterCount + maxFaulty(voterCount) + 1) / 2)",
-        to: "2 * maxFaulty(voterCount) + 1",
+        file: `${CORE}/quorumFormulas.ts`,
+        from: "Math.ceil((voterCount + faultyAmong(voterCount) + 1) / 2)",
+        to: "2 * faultyAmong(voterCount) + 1",
       },
     ],
     hunts: SIX,

@@ -61,9 +61,9 @@ export const LIVENESS_BUGS: readonly PlantedBug[] = [
     name: "everybody's vote is needed",
     patches: [
       {
-        file: `${CORE}/quorum.ts`,
-        from: "Math.ceil((voterCount + maxFaulty(voterCount) + 1) / 2)",
-        to: "voterCount + 0 * maxFaulty(voterCount)",
+        file: `${CORE}/quorumFormulas.ts`,
+        from: "Math.ceil((voterCount + faultyAmong(voterCount) + 1) / 2)",
+        to: "voterCount + 0 * faultyAmong(voterCount)",
       },
     ],
     hunts: HUNTS,

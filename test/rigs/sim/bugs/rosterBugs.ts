@@ -51,8 +51,8 @@ export const ROSTER_BUGS: readonly PlantedBug[] = [
     name: "a quorum of the voters that the genesis had",
     patches: [
       {
-        file: "agent/core/consensus/quorum.ts",
-        from: "Math.ceil((voterCount + maxFaulty(voterCount) + 1) / 2)",
+        file: "agent/core/consensus/quorumFormulas.ts",
+        from: "Math.ceil((voterCount + faultyAmong(voterCount) + 1) / 2)",
         to: "3",
       },
     ],
