@@ -83,8 +83,12 @@ export function checkCounter(known: Counter | null, sample: SampledMeter, terms:
     ...(sample.lacksExport && { lacksExport: true }),
     ...(isUntried && { untried: true }),
   };
-  const observed = observe(known?.observed, sample, terms);
-  if (known === null) return { verdict: "believed", counter: { ...next, observed } };
+
+  // What was observed in the earlier direction concerns other counters.
+  const isFirstOfDirection = sample.hasNewDirection && !known?.doubt;
+  const observed = observe(isFirstOfDirection ? undefined : known?.observed, sample, terms);
+  if (known === null)
+    return { verdict: sample.hasNewDirection ? "new-base" : "believed", counter: { ...next, observed } };
 
   const facts = { known, sample, terms, next, moves, observed };
   const jumped = [...moves.keys()].filter((place) => hasJumped(facts, place));
@@ -98,6 +102,8 @@ export function checkCounter(known: Counter | null, sample: SampledMeter, terms:
 }
 
 function judge(facts: Case, jumped: readonly number[]): CounterCheck {
+  if (facts.sample.hasNewDirection) return judgeNewDirection(facts);
+
   const { known, next, moves } = facts;
   const places = [...moves.keys()];
   // An export register that newly appears shows everything that it has ever counted.
@@ -110,6 +116,16 @@ function judge(facts: Case, jumped: readonly number[]): CounterCheck {
     isStanding(facts) ||
     places.some((place) => mayStillCatchUp(facts, place) || needsLongerGap(facts, place));
   return isStale ? { verdict: "stale", counter: unchanged } : { verdict: "believed", counter: next };
+}
+
+/** The other direction reads other counters, so it starts a new baseline however close their values are. */
+function judgeNewDirection({ known, sample, next }: Case): CounterCheck {
+  // The first sample after a start ends no interval in which a reset could be signed. A generator behind a grid meter
+  // signs no reset, so a reading must first end the gap at its old register.
+  const boundaries = (known.doubt?.boundaries ?? 0) + 1;
+  if (boundaries > (sample.role === "generation" ? 2 : 1)) return { verdict: "new-base", counter: next };
+
+  return { verdict: "doubted", counter: { ...known, doubt: { registers: next.registers, boundaries } } };
 }
 
 /** Judges a sample in which the registers at `places` have fallen or jumped. */

@@ -36,6 +36,8 @@ export type BoundaryMeter =
       readonly activePowerW: number | null;
       /** Absent if the meter has not been sampled lately. It too is used only for checks. */
       readonly sampledPower?: SampledPower | undefined;
+      /** True if the known registers were read with another `invert`, so that these do not continue them. */
+      readonly hasNewDirection?: boolean;
       readonly resolutionMilliWh: number;
       /** The raw responses from which the registers were decoded, in the order received. */
       readonly frames: readonly Uint8Array[];

@@ -170,8 +170,9 @@ function statedMeter(
   };
 
   // From protocol version 5 on, a generator has a baseline of its own, so that its reset need not cost the other
-  // meters their interval.
-  if (!terms.followsGrid || meter.role !== "generation" || known === null)
+  // meters their interval. Without a grid meter, only a reset keeps a catch-up reading from paying for a new direction.
+  const needsReset = meter.hasNewDirection && !hasGrid(read);
+  if (!terms.followsGrid || meter.role !== "generation" || known === null || needsReset)
     return { meter: sampled, counter, isNewBase };
   const base = isFirst || isNewBase ? newBase(known, sampled, read) : baseAfterExport(known, sampled);
   return { meter: { ...sampled, ...base }, counter, isNewBase: false };

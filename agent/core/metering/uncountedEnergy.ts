@@ -35,6 +35,8 @@ export type GeneratorBaseline = {
 /** What a boundary has shown about one meter. */
 export type MeterFinding = {
   readonly observed: Observations | undefined;
+  /** True if it was read at this boundary, and all of its registers were accepted. */
+  readonly isAccepted: boolean;
   readonly isSwapped: boolean;
   /** True if its registers do not continue their earlier values. */
   readonly isNewBase: boolean;

@@ -1,13 +1,13 @@
 /**
- * Finds the time that a grid meter was read with another `invert` than it has now. Its power and its counters agree in
- * either direction, so only the correction shows that import and export were exchanged.
+ * Notices that a meter's `invert` has changed, and finds the time that it was read with the earlier setting. Its power
+ * and its counters agree in either direction, so often only the correction shows that they were exchanged.
  *
  * @source docs/reference/meter-faults.md, "A corrected direction"
  */
 import { isAgentError } from "../../core/errors.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
-import { areOfOneDevice } from "../../core/metering/sameSerial.ts";
+import { areOfOneDevice, isSameSerial } from "../../core/metering/sameSerial.ts";
 import { NO_FLOWS } from "../../core/metering/uncountedEnergy.ts";
 import {
   MAX_LOSSES,
@@ -25,7 +25,7 @@ export type MeterDirectionsModules = {
 
 type Stored = Required<Pick<StoredRecords, "directions" | "exchanged">>;
 
-/** Keeps the direction of each grid meter, and the times of the directions that were corrected. */
+/** Keeps the direction of each meter, and the times of the directions that were corrected. */
 export class MeterDirections {
   readonly #modules: MeterDirectionsModules;
   readonly #mismatches: () => readonly CounterMismatch[];
@@ -45,27 +45,52 @@ export class MeterDirections {
     this.#stored = { directions, exchanged };
   }
 
-  /** Notes the direction in which a grid meter was just read. Returns true if there is something new to store. */
-  async note({ point, meter, role, serial, observed }: MeterRecord, invert: boolean): Promise<boolean> {
+  /** Returns the times of the corrected directions. */
+  mismatches(): readonly CounterMismatch[] {
+    // Only a grid meter has both counters on the ledger. Any other has left the energy of that time uncounted.
+    return this.#stored.exchanged.map((one) =>
+      one.role === "grid" ? one : { ...one, cause: { kind: "scale", factor: 0 } },
+    );
+  }
+
+  /** Returns true if a meter is recorded with the other direction. A reported swap gives it another serial number. */
+  isNew(now: Omit<MeterDirection, "since">): boolean {
+    const before = this.#recorded(now);
+    return (
+      before?.role === now.role && before.invert !== now.invert && isSameSerial(before.serial, now.serial)
+    );
+  }
+
+  /** Notes the direction of a meter's accepted registers. Returns true if there is something new to store. */
+  async note(
+    { point, meter, role, serial, observed }: MeterRecord,
+    { invert, isBilled }: Readonly<Record<"invert" | "isBilled", boolean>>,
+  ): Promise<boolean> {
     const now = { point, meter, role, serial, invert, since: observed.at };
-    const before = this.#stored.directions.find((one) => one.point === point && one.meter === meter);
+    const before = this.#recorded(now);
 
     // A start in the future comes from a clock that was wrong.
     const isSame = before !== undefined && isSameDirection(before, now);
-    if (isSame && before.since <= now.since) return false;
+    const since = isSame ? Math.min(before.since, now.since) : now.since;
+    if (isSame && before.since === since && before.serial === serial) return false;
 
     // The ledger is asked only now, because a restored gateway may not have fetched it by its first reading.
-    const earlier = before && !isSame ? { ...before, since: await this.#startOf(before) } : undefined;
+    const isCorrected = isBilled && !isSame && before?.role === role;
+    const earlier = isCorrected ? { ...before, since: await this.#startOf(before) } : undefined;
     const time =
       earlier && exchangedTime(earlier, now, this.#mismatches(), this.#modules.context.genesis.intervalMs);
 
     const { directions, exchanged } = this.#stored;
     const isFirst = before === undefined || (isSame && before.isFirst === true);
     this.#stored = {
-      directions: [...directions.filter((one) => one !== before), { ...now, isFirst }],
+      directions: [...directions.filter((one) => one !== before), { ...now, since, isFirst }],
       exchanged: time ? [...exchanged, time].slice(-MAX_LOSSES) : exchanged,
     };
     return true;
+  }
+
+  #recorded({ point, meter }: Pick<MeterDirection, "point" | "meter">): MeterDirection | undefined {
+    return this.#stored.directions.find((one) => one.point === point && one.meter === meter);
   }
 
   /** A first record, as after an update or a restore, does not show when its direction began. */
@@ -83,7 +108,9 @@ export class MeterDirections {
 
 /** Returns true if the same device is still read in the same direction. */
 function isSameDirection(before: MeterDirection, now: MeterDirection): boolean {
-  return before.invert === now.invert && areOfOneDevice(before.serial, now.serial);
+  return (
+    before.role === now.role && before.invert === now.invert && areOfOneDevice(before.serial, now.serial)
+  );
 }
 
 /**

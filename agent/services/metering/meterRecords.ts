@@ -132,6 +132,15 @@ export class MeterRecords {
     return meters.map(({ point = null }, place) => this.#records.get(keyOf(point, place))?.baseline);
   }
 
+  /** Returns true if a meter's `invert` has changed since its registers were last accepted, and no swap was reported. */
+  hasNewDirection(meters: readonly MeteredMeter[], meter: number, serial: string): boolean {
+    const metered = meters[meter];
+    if (metered === undefined) return false;
+
+    const { point = null, role, invert = false } = metered;
+    return this.#directions.isNew({ point, meter, role, serial, invert });
+  }
+
   /** Records what a boundary has shown about a household's or a metering point's meters. */
   async note(
     meters: readonly MeteredMeter[],
@@ -156,9 +165,9 @@ export class MeterRecords {
       else continue;
       this.#hasUnwritten = true;
 
-      // A silent meter keeps its earlier observations, which say nothing about its present direction.
-      const isRead = record && role === "grid" && record.observed.at !== before?.observed.at;
-      if (isRead && (await this.#directions.note(record, metered.invert === true)))
+      // The earlier direction stays recorded as long as the gateway holds the registers that were read with it.
+      const direction = { invert: metered.invert === true, isBilled: decidesPosition(role, meters) };
+      if (record && finding?.isAccepted && (await this.#directions.note(record, direction)))
         isDue = this.#hasUnwritten = true;
 
       isDue ||= stateOf(before) !== stateOf(record) || isSwapped || finding?.isNewBase === true;
@@ -226,7 +235,7 @@ export class MeterRecords {
     return [
       ...losses.filter(({ implied }) => implied.importWh + implied.exportWh >= LEAST_LOSS_WH),
       ...this.#excesses,
-      ...this.#directions.stored.exchanged,
+      ...this.#directions.mismatches(),
       ...standing,
     ];
   }

@@ -12,6 +12,7 @@ import {
   periodicBoundary,
 } from "../../core/metering/periodicCounters.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
+import type { BoundaryTerms } from "../../core/metering/statedBoundary.ts";
 import { MAX_SWAPS, type MeterSwap } from "../../core/metering/swap.ts";
 import { type IntervalIndex, intervalIndex, unixMs } from "../../core/units.ts";
 import type { Cancel, ClockTrust } from "../../ports/clock.ts";
@@ -114,10 +115,10 @@ export class MeteringService {
     const role = this.#modules.meters[meterIndex]?.role;
     const sampled = role && sampledMeter(role, sample);
     const terms = this.#options.counters.terms(this.#nextBoundary());
-    return (
-      !!sampled &&
-      this.#counters.believes(meterIndex, this.#withPower(sampled, meterIndex), terms, this.#swaps)
-    );
+    if (!sampled) return false;
+
+    const checked = this.#withDirection(this.#withPower(sampled, meterIndex), meterIndex, terms);
+    return this.#counters.believes(meterIndex, checked, terms, this.#swaps);
   }
 
   /** Returns a meter's serial number. It follows reported swaps, even if the configuration does not. */
@@ -249,10 +250,12 @@ export class MeteringService {
     const withPower = read.isDatedLater
       ? answers
       : answers.map((answer, meterIndex) => this.#withPower(answer, meterIndex));
+    const terms = this.#options.counters.terms(boundary);
+    const checked = withPower.map((answer, meterIndex) => this.#withDirection(answer, meterIndex, terms));
     this.#start =
       trust === "unsynchronised" || isBeforeSwap
         ? null
-        : { ...read, ...this.#counters.stated(boundary, withPower, done), time: trust };
+        : { ...read, ...this.#counters.stated(boundary, checked, done), time: trust };
     if (this.#start !== null) await this.#record(this.#start);
 
     // This boundary ends the previous interval and begins the next, so the first one after a start has nothing to
@@ -293,6 +296,13 @@ export class MeteringService {
       ...read,
       sampledPower: this.#modules.meterRecords?.sampledPower(this.#modules.meters, meterIndex),
     };
+  }
+
+  /** Marks a sample whose meter has a new direction. A generator that is never reported needs no new baseline. */
+  #withDirection<Read>(read: Read, meterIndex: number, { withheld }: BoundaryTerms): Read {
+    const { meters, meterRecords } = this.#modules;
+    const isNew = meterRecords?.hasNewDirection(meters, meterIndex, this.serialOf(meterIndex));
+    return isNew && !withheld.includes(meterIndex) ? { ...read, hasNewDirection: true } : read;
   }
 
   /** A loss and the registers after it are stored before the reading that makes it final is signed. */

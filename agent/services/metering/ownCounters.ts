@@ -149,6 +149,7 @@ export class OwnCounters {
     const reset = { known, reported: resets.length > 0 ? this.#reported() : [], read, stated };
     const findings = counters.map((counter, place) => ({
       observed: counter?.observed,
+      isAccepted: read[place]?.kind === "sampled" && counter?.at === boundary && !counter.doubt,
       isSwapped: swaps.some(({ meter }) => meter === place),
       isNewBase: newBases.some((one) => one.place === place),
       limits: { ratedWh: terms.ratedWh, isSolar: this.#facts.solar?.includes(place) === true },

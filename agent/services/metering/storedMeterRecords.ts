@@ -1,6 +1,6 @@
 /**
  * Encodes and decodes `meter-records.json`, which holds each meter's observations, the losses and excesses of energy,
- * the grid meters' directions, the dropped gaps and the withdrawals of readings.
+ * the meters' directions, the dropped gaps and the withdrawals of readings.
  */
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import type { IntervalRun } from "../../core/metering/droppedGaps.ts";
@@ -34,7 +34,7 @@ export type MeterRecord = Pick<CounterMismatch, "point" | "meter" | "role" | "se
 /** A gap that the ledger has dropped. `point` is null for the gateway's own home. */
 export type DroppedGap = IntervalRun & { readonly point: string | null; readonly noticedAtMs: number };
 
-/** A grid meter's `invert`, and the first boundary at which the device was read with it. */
+/** A meter's `invert`, and the first boundary at which the device was read with it. */
 export type MeterDirection = Pick<CounterMismatch, "point" | "meter" | "role" | "serial"> & {
   readonly invert: boolean;
   readonly since: number;

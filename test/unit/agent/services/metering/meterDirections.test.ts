@@ -1,8 +1,10 @@
-/** Which time a gateway reports to its street after a grid meter's `invert` has changed. */
+/** What is settled after a meter's `invert` has changed, and which time the gateway reports to its street. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { causeOf } from "../../../../../agent/app/accounts/doubts/miscountedEnergy.ts";
 import { encodeBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
 import { periodsToReport } from "../../../../../agent/core/metering/mismatchPeriods.ts";
+import { openBaselines } from "../../../../../agent/services/metering/baselines.ts";
 import { enrolledSince } from "../../../../../agent/services/metering/enrolledSince.ts";
 import { exchangedTime } from "../../../../../agent/services/metering/meterDirections.ts";
 import { QUARTER_MS } from "../../../../support/base/quarterMs.ts";
@@ -34,11 +36,11 @@ async function invert(home: RecordedHome, newSerial?: string): Promise<void> {
     if (content.kind === "meter-swap") home.street.home("a").run!.metering.noteSwap(content.swap, newSerial!);
 }
 
-/** Returns the intervals of each period that is reported as `exchanged`, counted from the street's first. */
-function reported({ records, street }: RecordedHome): readonly (readonly number[])[] {
+/** Returns the intervals of each period that is reported with a cause, counted from the street's first. */
+function reported({ records, street }: RecordedHome, wanted = "exchanged"): readonly (readonly number[])[] {
   const time = { nowMs: street.gatewayClock().nowMs(), intervalMs: QUARTER_MS };
   return periodsToReport(records.mismatches(), [], time)
-    .filter(({ cause }) => cause === "exchanged")
+    .filter((period) => causeOf(period) === wanted)
     .map(({ from, to }) => [from - FIRST_INTERVAL, (to ?? Infinity) - FIRST_INTERVAL]);
 }
 
@@ -51,7 +53,123 @@ test("the time before an edited `invert` is reported, also after a power cut", a
   await home.restart("power cut");
   await home.pass(2, [[500, 0]]);
 
-  assert.equal(reported(home), [[0, 9]]);
+  assert.equal(reported(home), [[0, 10]]);
+});
+
+/** Returns the generation and the consumption that are settled for the intervals after an edit of `invert`. */
+async function settledAfterEdit(home: RecordedHome, pass: () => Promise<void>): Promise<readonly number[]> {
+  const before = home.settled();
+  await invert(home);
+  await pass();
+  return home.settled().map((wh, at) => wh - before[at]!);
+}
+
+// The meters show these registers at first. 500 Wh flow in each interval, and are counted in the wrong register for eight.
+const REGISTERS = {
+  "are new": [0, 0],
+  "differ by 3 kWh": [1_000_000, 1_007_000],
+  "have the real flow 20 kWh ahead": [1_000_000, 1_016_000],
+  "have the real flow 20 kWh behind": [1_024_000, 1_000_000],
+  "are far apart": [5_000, 3_000_000],
+} as const;
+
+for (const [what, [otherWh, realWh]] of Object.entries(REGISTERS))
+  for (const hasPower of [true, false]) {
+    const name = `whose counters ${what}, ${hasPower ? "with" : "without"} power`;
+    const power = (watts: number) => (hasPower ? watts : undefined);
+
+    for (const [role, cause] of [
+      ["grid", "exchanged"],
+      ["consumption", "uncounted"],
+    ] as const)
+      test(`an edited \`invert\` costs only two intervals of a ${role} meter ${name}`, async () => {
+        const home = await RecordedHome.start([role], { registers: [otherWh, realWh] });
+        await home.pass(8, [[0, 500]], power(-2_000));
+
+        const settled = await settledAfterEdit(home, () => home.pass(50, [[500, 0]], power(2_000)));
+
+        assert.equal(settled, [0, 48 * 500]);
+        assert.equal(
+          [reported(home, cause), home.faults()],
+          [[[0, 10]], ["METER_ENERGY_LOST 0.5 kWh of import"]],
+        );
+      });
+
+    // The other meter counts 100 Wh of import in each interval.
+    for (const [other, expected, uncounted] of [
+      ["consumption", [47 * 500, 47 * 100], [[0, 11]]],
+      ["grid", [47 * 500, 47 * 500 + 50 * 100], []],
+    ] as const)
+      test(`an edited \`invert\` costs only three intervals of a generator with a ${other} meter, ${name}`, async () => {
+        const home = await RecordedHome.start(["generation", other], { registers: [realWh, otherWh] });
+        await home.pass(8, [[500, 0], 100], power(2_000));
+
+        const settled = await settledAfterEdit(home, () => home.pass(50, [[0, 500], 100], power(-2_000)));
+
+        // A generator without power counts as idle, so the consumption is settled until the reset.
+        const idleWh = other === "consumption" && !hasPower ? 200 : 0;
+        assert.equal(settled, [expected[0], expected[1] + idleWh]);
+        assert.equal(reported(home, "uncounted").slice(0, 1), uncounted);
+      });
+  }
+
+test("the new baseline of an edited `invert` outlasts a silent meter and further restarts", async () => {
+  const home = await RecordedHome.start(["consumption"], { registers: [0, 16_000] });
+  await home.pass(8, [[0, 500]]);
+
+  const settled = await settledAfterEdit(home, async () => {
+    for (const isSilent of [true, false]) {
+      home.meter.isSilent = isSilent;
+      await home.pass(1, [500]);
+      await home.restart("stop");
+    }
+    await home.pass(10, [500]);
+  });
+
+  assert.equal([settled, reported(home, "uncounted")], [[0, 8 * 500], [[0, 12]]]);
+});
+
+test("an edit of `invert` before the first reading replaces the stored baseline", async () => {
+  const home = await RecordedHome.start(["consumption"], { registers: [0, 16_000] });
+  const own = home.street.home("a");
+  own.baselineOf = await openBaselines({ load: async () => null, keep: async () => {} }, own.log);
+  await home.restart("stop");
+  await home.pass(1, [[0, 500]]);
+
+  await invert(home);
+  await home.pass(1, [500]);
+
+  assert.equal(own.baselineOf(own.member).get()?.registers, [[17_000n]]);
+});
+
+test("an edit of `invert` is noticed after a swap that has kept the device and its direction", async () => {
+  const home = await reversedHome();
+  const { registers } = home.meter;
+  await home.street.tellSwap(
+    "a",
+    0,
+    registers,
+    registers,
+    `${home.street.home("a").member.meters[0]!.serial}#2`,
+  );
+  await home.pass(4, [[0, 500]]);
+
+  assert.equal(await settledAfterEdit(home, () => home.pass(10, [[500, 0]])), [0, 8 * 500]);
+  assert.equal(reported(home), [[0, 14]]);
+});
+
+test("a metering point's direction is recorded apart from the household's", async () => {
+  const home = await reversedHome();
+  const flat = (invert: boolean) => [{ point: "flat-1", role: "consumption", invert }] as never;
+  const [observed] = home.records.observationsOf(home.street.home("a").run!.meters);
+  await home.records.note(flat(false), [{ observed, isAccepted: true } as never], () => "7");
+  await home.restart("power cut");
+
+  const isNew = (meters: never, serial: string) => home.records.hasNewDirection(meters, 0, serial);
+  assert.equal(
+    { kept: isNew(flat(false), "7"), edited: isNew(flat(true), "7"), swapped: isNew(flat(true), "7#2") },
+    { kept: false, edited: true, swapped: false },
+  );
 });
 
 test("the time before a replacement with the same device is reported, and is no fault", async () => {
@@ -81,18 +199,21 @@ async function restore(home: RecordedHome): Promise<void> {
   await home.pass(4, [[0, 500]]);
 }
 
-for (const how of ["edited", "reported as a replacement"])
+for (const [how, end] of [
+  ["edited", 14],
+  ["reported as a replacement", 13],
+] as const)
   test(`the time before a restore is included if \`invert\` is ${how}`, async () => {
     const home = await reversedHome();
     await restore(home);
     await invert(home, how === "edited" ? undefined : `${home.street.home("a").member.meters[0]!.serial}#2`);
     await home.pass(4, [[500, 0]]);
-    assert.equal(reported(home), [[0, 13]]);
+    assert.equal(reported(home), [[0, end]]);
 
     // The second direction has a known start.
     await invert(home);
     await home.pass(2, [[0, 500]]);
-    assert.equal(reported(home).at(-1), [13, 17]);
+    assert.equal(reported(home).at(-1), [end, 18]);
   });
 
 for (const [what, hasSwap, base, from] of [
@@ -112,7 +233,7 @@ for (const [what, hasSwap, base, from] of [
     await invert(home);
     await home.pass(2, [[500, 0]]);
 
-    assert.equal(reported(home), [[from, 17]]);
+    assert.equal(reported(home), [[from, 18]]);
   });
 
 test("a later member's time begins with its first reading, and a ledger that is behind adds no time", async () => {
