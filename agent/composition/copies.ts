@@ -44,7 +44,6 @@ export async function openCopiesIo(modules: CopiesModules): Promise<CopiesIo> {
       namedFiles: [configFile, config.genesisFile],
       files: recordFiles(join(directory, "own"), MAX_MANIFEST_BYTES),
       copier,
-      position: modules.position,
       contents: gather,
     }),
     held: heldCopyFolders(directory),

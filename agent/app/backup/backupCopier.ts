@@ -29,10 +29,11 @@ import type { Verify } from "../../core/signature.ts";
 import type { CopyOutcome } from "../../ports/copies.ts";
 import type { RecordFiles } from "../../ports/records.ts";
 import type { Signer } from "../../ports/signer.ts";
+import { ArchiveRepair } from "./archiveRepair.ts";
 import { storedBackupCode } from "./backupCodeFile.ts";
 import { type CopySource, packBlocks } from "./copyBlocks.ts";
 import { BACKUP_PURPOSE, type CopyLabel, copyKeyOf, openSecret, sealSecret, sealWith } from "./copyKey.ts";
-import { type CopiedFile, encodeManifest, MANIFEST_NAME, readManifest } from "./copyManifest.ts";
+import { encodeManifest, MANIFEST_NAME, readManifest } from "./copyManifest.ts";
 import { COPY_PACKING } from "./copyPacking.ts";
 
 /** Each holder applies its own limit to the size. */
@@ -57,8 +58,8 @@ export type CopyContents = {
   readonly check?: () => Promise<void>;
 };
 
-/** Lists what to copy. It gets the files that the folder's copy has, and may throw to keep that copy. */
-export type GatherContents = (copied: readonly CopiedFile[]) => Promise<CopyContents>;
+/** Lists what to copy. It may throw to keep the folder's copy. */
+export type GatherContents = () => Promise<CopyContents>;
 
 type CodeKey = { readonly code: string; readonly key: Uint8Array };
 
@@ -66,10 +67,12 @@ type CodeKey = { readonly code: string; readonly key: Uint8Array };
 export class BackupCopier {
   readonly #modules: CopierModules;
   readonly #turns = new Turns();
+  readonly #repair: ArchiveRepair;
   #derived: CodeKey | null = null;
 
   constructor(modules: CopierModules) {
     this.#modules = modules;
+    this.#repair = new ArchiveRepair(modules.dataDirectory);
   }
 
   /** @throws whatever `folder` and `gather` throw */
@@ -108,19 +111,23 @@ export class BackupCopier {
     { code, key }: CodeKey,
     before: BackupIndex | null,
   ): Promise<CopyOutcome> {
-    const { dataDirectory, signer } = this.#modules;
+    const { dataDirectory, signer, position } = this.#modules;
 
     // A new code opens no manifest, so no block or content key outlives its code.
     const sealedManifest = await files.read(MANIFEST_NAME);
     const known = readManifest(sealedManifest && unseal(sealedManifest, key, BACKUP_PURPOSE));
-    const { label, sources, height = 0, check } = await gather(known.files);
     const store = { files, packing: COPY_PACKING, purpose: BACKUP_PURPOSE };
+
+    // A copy from before a rewind may have the archives of blocks that were taken back.
+    const isOvertaken = (before?.head.order ?? 0) <= readCopyLineage(dataDirectory).continuesOrder;
+    await this.#repair.from(store, known, isOvertaken ? 0 : position().height);
+
+    const { label, sources, height = 0, check } = await gather();
     const packed = await packBlocks(store, sources, known, LIMITS);
     if (packed === "too-large") return { kind: "too-large" };
     await check?.();
 
     // A copy that is to replace one from another data directory needs a higher order than that one.
-    const isOvertaken = (before?.head.order ?? 0) <= readCopyLineage(dataDirectory).continuesOrder;
     if (before !== null && !isOvertaken && hasSame(key, before, label, packed.blocks))
       return { kind: "unchanged", index: before };
 

@@ -113,6 +113,21 @@ export async function unpackBlock(
   return read?.kind === "accept" ? read.value : null;
 }
 
+/** Returns the content of a file that a folder's copy has, or null if one of its blocks is missing or damaged. */
+export async function packedFile(
+  store: BlockStore,
+  { blocks }: Manifest,
+  { pieces }: CopiedFile,
+): Promise<Uint8Array | null> {
+  const found = new Map<string, Uint8Array>();
+  for (const block of blocks.filter((one) => one.pieces.some((id) => pieces.includes(id))))
+    for (const piece of (await unpackBlock(store, block, await store.files.read(block.digest))) ?? [])
+      found.set(pieceId(piece), piece[2]);
+
+  const contents = pieces.flatMap((id) => found.get(id) ?? []);
+  return contents.length === pieces.length ? Buffer.concat(contents) : null;
+}
+
 function fits(blocks: readonly KeyedBlock[], limits: CopyLimits): boolean {
   return blocks.length <= limits.blocks && blocks.reduce((sum, one) => sum + one.bytes, 0) <= limits.bytes;
 }

@@ -4,6 +4,7 @@ import { createReadStream } from "node:fs";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Config } from "../../config/settings/schema.ts";
+import { MISMATCH_REPORTS_FILE } from "../../config/stored/mismatchReportsFile.ts";
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { hashOf } from "../../core/hash.ts";
 import type { CopyContents } from "./backupCopier.ts";
@@ -47,8 +48,11 @@ export async function gatherCopy(
       content: () => [bytes],
     }),
   );
+
+  // No neighbour sends the reports of a home that has left, and its last bill needs them.
   const paths = [...(await folderPaths(dataDirectory, folders)), ...(await accountsPaths(dataDirectory))];
-  for (const path of paths) sources.push(...(await fileSource(dataDirectory, path)));
+  for (const path of new Set([...paths, MISMATCH_REPORTS_FILE]))
+    sources.push(...(await fileSource(dataDirectory, path)));
 
   return {
     label: { name, version, neighboursAt: neighboursNoteFile(dataDirectory).read() },
@@ -57,8 +61,8 @@ export async function gatherCopy(
   };
 }
 
-/** Returns nothing for a file that the agent has just removed. */
-async function fileSource(dataDirectory: string, path: string): Promise<readonly CopySource[]> {
+/** Returns nothing for a file that does not exist. */
+export async function fileSource(dataDirectory: string, path: string): Promise<readonly CopySource[]> {
   const file = join(dataDirectory, path);
   try {
     const { ino, size, ctimeMs } = await stat(file);

@@ -42,8 +42,8 @@ async function copyInto(
   { dataDirectory, copier, gather, verify }: StickModules,
 ): Promise<StickOutcome> {
   // The copier gathers only if the stick's copy is this gateway's own, and packs a missing block again.
-  const outcome = await copier.copyInto(folder, async (copied) => {
-    const contents = await gather(copied);
+  const outcome = await copier.copyInto(folder, async () => {
+    const contents = await gather();
     const before = readBackupIndex(await folder.read(INDEX_NAME), verify);
     if (before === null) return contents;
 

@@ -1,10 +1,8 @@
 /** The copy of its own backup that an agent keeps for its holders. The packer is loaded when it is first needed. */
 
-import { existsSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { join } from "node:path";
 import { descendsFromCopy, noteCopyContinued } from "../../config/stored/copyLineageFile.ts";
-import { INDEX_NAME, readBackupIndex } from "../../core/records/backupCopy.ts";
-import { verifySignature } from "../../core/signature.ts";
 import type { CopyOutcome, OwnCopyStore } from "../../ports/copies.ts";
 import type { RecordFiles } from "../../ports/records.ts";
 import { storedBackupCode } from "./backupCodeFile.ts";
@@ -21,8 +19,6 @@ const WATCHED = [
   ...["accounts", "accounts/history", "accounts/mail", "accounts/sheets"],
   ...["community", "community/accounts", "community/accounts/history", "community/accounts/mail"],
 ];
-/** Finds the last block in the name of a statement archive. */
-const ARCHIVE_END = /^statements\/\d+-(\d+)\./;
 /** A change of the accounts ends a packing, and the next one usually succeeds. */
 const MAX_PACKINGS = 3;
 
@@ -33,7 +29,6 @@ export type OwnCopyModules = {
   readonly files: RecordFiles;
   readonly copier: () => Promise<BackupCopier>;
   readonly contents: GatherContents;
-  readonly position: () => { readonly height: number };
 };
 
 export function ownCopyStore(modules: OwnCopyModules): OwnCopyStore {
@@ -42,40 +37,16 @@ export function ownCopyStore(modules: OwnCopyModules): OwnCopyStore {
   const takeFrom: OwnCopyStore["takeFrom"] = async (copy) => {
     const { takeFromCopy } = await import("./takeFromCopy.ts");
     const codeKey = await (await copier()).codeKey();
-    return codeKey !== null && takeFromCopy(copy, codeKey.key, dataDirectory, (await contents([])).sources);
+    return codeKey !== null && takeFromCopy(copy, codeKey.key, dataDirectory, (await contents()).sources);
   };
-  const packed = { copier, contents: withLostArchives(modules, takeFrom) };
   return {
     files,
     hasCode: () => storedBackupCode(dataDirectory) !== null,
     version: () => watched.map((path) => statSync(path, { throwIfNoEntry: false })?.ctimeMs).join(),
-    pack: (folder) => pack(packed, folder),
+    pack: (folder) => pack(modules, folder),
     continues: (head) => descendsFromCopy(dataDirectory, head),
     takeFrom,
     supersede: ({ order }) => noteCopyContinued(dataDirectory, { order }),
-  };
-}
-
-/**
- * Puts back the statement archives that have gone from the card, before a packing would drop them from the copy too.
- * It does so once for each, so that a household can still remove one.
- */
-function withLostArchives(
-  { dataDirectory, files, contents, position }: OwnCopyModules,
-  takeFrom: OwnCopyStore["takeFrom"],
-): GatherContents {
-  const tried = new Set<string>();
-  return async (copied) => {
-    // A rewind removes the archives of the blocks that it takes back.
-    const lost = copied.filter(({ path }) => {
-      const isDue = Number(ARCHIVE_END.exec(path)?.[1]) <= position().height && !tried.has(path);
-      return isDue && !existsSync(join(dataDirectory, path));
-    });
-    for (const { path } of lost) tried.add(path);
-
-    const index = lost.length > 0 ? readBackupIndex(await files.read(INDEX_NAME), verifySignature) : null;
-    if (index !== null) await takeFrom({ index, block: files.read });
-    return contents(copied);
   };
 }
 

@@ -18,8 +18,8 @@ import type { OpenedBackup } from "./openedBackup.ts";
 const ARCHIVE = /^statements\//;
 /** A site's daily summaries outlive their blocks, and a small backup lacks them. */
 const SHEET = /^accounts\/sheets\//;
-/** A gateway computes these again, or its statement archives have its part of them. */
-const DERIVED = /^(differences\/|accounts\/payments\.json$)/;
+/** A gateway computes or fetches these again, or its statement archives have its part of them. */
+const DERIVED = /^(differences\/|accounts\/payments\.json$|mismatch-reports\.cbor$)/;
 
 /**
  * Adds the statement archives that the data directory lacks. Returns true if replacing the copy then loses nothing,

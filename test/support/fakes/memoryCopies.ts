@@ -80,7 +80,6 @@ export class MemoryCopies {
       namedFiles: [configFile, join(dataDirectory, "genesis.cbor")],
       files: this.#folder(name, card, "own"),
       copier: async () => copier,
-      position,
       contents: () => gatherCopy({ configFile, config: loadConfig(configFile, {}), version: "1.0.0" }),
     });
 

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { keepBackupCode } from "../../../../../agent/app/backup/backupCodeFile.ts";
@@ -9,6 +10,7 @@ import { copyFileBytes } from "../../../../../agent/app/backup/copyFile.ts";
 import { readPiece } from "../../../../../agent/app/backup/fullContents.ts";
 import { openBackup } from "../../../../../agent/app/backup/openBackup.ts";
 import { checkFile } from "../../../../../agent/app/backup/sealedStream.ts";
+import { noteCopyContinued } from "../../../../../agent/config/stored/copyLineageFile.ts";
 import { framed, readBackupIndex } from "../../../../../agent/core/records/backupCopy.ts";
 import { verifySignature } from "../../../../../agent/core/signature.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
@@ -56,6 +58,7 @@ testWithCopier("edso restore takes the file of a copy, with the code in any case
   await write("statements/1-96.cbor", randomBytes(600_000));
   await write("differences/7.cbor", "");
   await write("accounts/bills/a.json", "{}");
+  await write("mismatch-reports.cbor", "reports");
   await copy();
 
   const back = join(root, "back");
@@ -67,6 +70,7 @@ testWithCopier("edso restore takes the file of a copy, with the code in any case
     "statements/1-96.cbor",
     "differences/7.cbor",
     "accounts/bills/a.json",
+    "mismatch-reports.cbor",
   ])
     assert.ok((await readFile(join(back, path))).equals(await readFile(join(data, path))), path);
 });
@@ -129,6 +133,52 @@ testWithCopier("a lost or damaged block is packed again", async ({ write, copy, 
   await write("statements/b.cbor", "c");
   await copy();
   assert.equal(await saved(), { "statements/a.cbor": "a", "statements/b.cbor": "c" });
+});
+
+const ARCHIVE = "statements/1-4.1-5.cbor.gz";
+
+for (const path of [ARCHIVE, "differences/7.cbor.gz", "accounts/sheets/96.1.gz"])
+  testWithCopier(`a damaged ${path} is replaced from the copy, and a new one is copied`, async (made) => {
+    const { data, write, copy, saved } = made;
+    const sound = gzipSync(randomBytes(1_200_000));
+    const rewritten = gzipSync("rewritten");
+    await write(path, sound);
+    await copy();
+
+    for (const damaged of [sound.subarray(0, 4_096), "", Buffer.from(sound).fill(0, 5_000, 5_512)]) {
+      await write(path, damaged);
+      assert.is((await copy()).kind, "unchanged");
+      assert.ok(sound.equals(await readFile(join(data, path))));
+    }
+
+    await write(path, rewritten);
+    await copy();
+    assert.equal(await saved(), { [path]: rewritten.toString("latin1") });
+  });
+
+testWithCopier("a site's missing archive comes back, also after a read error", async (made) => {
+  const { data, write, copier, folder, gather, saved } = made;
+  const withLedger = async () => ({ ...(await gather()), height: 5 });
+  await write(ARCHIVE, "archive");
+  const [block] = digestsOf(await copier.copyInto(folder, withLedger)).slice(-1);
+  await rm(join(data, ARCHIVE));
+
+  const read = (name) => (name === block ? Promise.reject({ code: "EIO" }) : folder.read(name));
+  assert.is(await codeOf(copier.copyInto({ ...folder, read }, withLedger)), "EIO");
+  await copier.copyInto(folder, withLedger);
+  assert.equal(await saved(), { [ARCHIVE]: "archive" });
+  assert.is(await readFile(join(data, ARCHIVE), "utf8"), "archive");
+});
+
+testWithCopier("an archive that a rewind has removed stays away, however late the copy", async (made) => {
+  const { data, write, copy, saved } = made;
+  await write(ARCHIVE, "archive");
+  const { index } = await copy();
+
+  await rm(join(data, ARCHIVE));
+  await noteCopyContinued(data, index.head);
+  await copy();
+  assert.equal(await saved(), {});
 });
 
 testWithCopier("a failure at any write keeps the previous copy, and frees its blocks", async (made) => {
