@@ -75,6 +75,12 @@ export type IntervalLimits = {
 /** A meter that has registers at a boundary. */
 export type SampledMeter = Extract<BoundaryMeter, { kind: "sampled" }>;
 
+/** A jump overrides every other reason with a reset, because a catch-up reading across it would pay for the jump. */
+export function missingContent(reason: MissingReason, end: BoundarySample): Missing {
+  const hasJumped = end.some((meter) => meter.kind === "sampled" && meter.hasJumped);
+  return { kind: "missing", reason: hasJumped ? "register-reset" : reason };
+}
+
 /**
  * Returns the content of the reading for an interval, and the carry for the next reading.
  *
@@ -89,11 +95,8 @@ export function intervalContent(
   carryIn: Wh,
 ): { readonly content: Measured | Missing; readonly carry: Wh } {
   const { intervalMs, boundWh } = limits;
-
-  // A jump overrides every other reason with a reset, because a catch-up reading across it would pay for the jump.
-  const hasJumped = end.some((meter) => meter.kind === "sampled" && meter.hasJumped);
   const missing = (reason: MissingReason, carry = carryIn) => ({
-    content: { kind: "missing", reason: hasJumped ? "register-reset" : reason } as const,
+    content: missingContent(reason, end),
     carry,
   });
 

@@ -6,7 +6,7 @@
 import { isAgentError } from "../../core/errors.ts";
 import { plausibleWh } from "../../core/metering/energy.ts";
 import { boundaryToleranceMs, intervalEndMs, laterInterval } from "../../core/metering/interval.ts";
-import { intervalContent } from "../../core/metering/intervalContent.ts";
+import { intervalContent, missingContent } from "../../core/metering/intervalContent.ts";
 import { countedBoundary, openingSample, periodicBoundary } from "../../core/metering/periodicCounters.ts";
 import type { MissingReason, SignedReading } from "../../core/metering/reading.ts";
 import { type IntervalIndex, intervalIndex, type UnixMs, type Wh, wh } from "../../core/units.ts";
@@ -116,7 +116,7 @@ export class IntervalSigner {
         ? missing(isSwap ? "meter-swap" : "register-reset")
         : intervalContent(interval, limits, start, end, this.#carry);
     const { content, carry } = this.#mustJoinGap(interval, measured.content)
-      ? missing("sample-off-boundary")
+      ? { content: missingContent("sample-off-boundary", end), carry: this.#carry }
       : measured;
     if (content.kind === "measured") this.#steppedIn = null;
     this.#carry = carry;

@@ -199,6 +199,18 @@ test("a counter that stood at 0 and then shows its total of years adds no energy
   assert.equal([home.settled(), home.faults()], [[0, 300], ["METER_ENERGY_LOST 6.1 kWh of import"]]);
 });
 
+test("a generator's jump during a restart is not paid, although a step of the clock could explain it", async () => {
+  const home = await RecordedHome.start(["generation", "consumption"], { registers: [0, 1_000_000] });
+  await home.pass(8, [[0, 500], 100]);
+
+  home.meter.registers[1] += 60_000;
+  await home.restart("stop");
+  await home.pass(110, [[0, 500], 100]);
+
+  // The reset costs two of the 118 intervals.
+  assert.equal(home.settled(), [116 * 500, 116 * 100]);
+});
+
 test("a resting counter's jump does not become plausible while it is doubted", async () => {
   const home = await RecordedHome.start(["grid"], { powerW: 400 });
   await home.pass(1, [[100, 0]]);
