@@ -2,7 +2,7 @@
 
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
 import type { Audit } from "../../app/access/audit.ts";
-import { setFirstLoginTimes } from "../../app/access/installerAccess.ts";
+import { type InstallerAccess, setFirstLoginTimes } from "../../app/access/installerAccess.ts";
 import { viewingEntry } from "../../app/access/ownerAccess.ts";
 import { Turns } from "../../base/turns.ts";
 import {
@@ -70,6 +70,7 @@ export class Owner {
   #hasChosenLoginTimes = false;
   /** True if root has shown that there is nothing to choose. */
   #needsNoQuestion = false;
+  #hasTriedToClose = false;
 
   constructor(
     files: OwnerFiles,
@@ -143,6 +144,18 @@ export class Owner {
     return !this.#needsNoQuestion;
   }
 
+  /** Applies the answer to the question about the logins. Call it inside {@link change}. */
+  async answerLoginTimes(
+    access: Pick<InstallerAccess, "remote" | "audit">,
+    kind: "always" | "closed",
+  ): Promise<void> {
+    // After root has refused to close the logins, allowing them is the only way to the dashboard.
+    const isForced = kind === "always" && this.#hasTriedToClose;
+    this.#hasTriedToClose ||= kind === "closed";
+
+    await this.noteLoginTimesChosen((await setFirstLoginTimes(access, kind)) && !isForced);
+  }
+
   /**
    * Ends the question about the logins. Call it inside {@link change}.
    *
@@ -183,8 +196,7 @@ export class Owner {
       // The logins go first, because whoever has root could read the new codes.
       if (await this.asksLoginTimes()) {
         if (loginTimes === undefined) throw new HouseholdError("PAGE_BAD_REQUEST");
-        const access = { remote: this.#remote, audit: this.#auditOf(address) };
-        await this.noteLoginTimesChosen(await setFirstLoginTimes(access, loginTimes));
+        await this.answerLoginTimes({ remote: this.#remote, audit: this.#auditOf(address) }, loginTimes);
       }
 
       const credential = await this.#setPassword(password, { isOpen, recoveryHash });

@@ -6,7 +6,6 @@ import {
   allowMeasurements,
   type InstallerAccess,
   removeInstaller,
-  setFirstLoginTimes,
   setLoginTimes,
 } from "../../app/access/installerAccess.ts";
 import { allowReports } from "../../app/fleet/reportsChoice.ts";
@@ -83,7 +82,7 @@ async function chooseLoginTimes(
   // Opening support does not decide whether the logins work without it.
   if (kind === "open") return setLoginTimes(access, kind);
 
-  if (await owner.asksLoginTimes()) return owner.noteLoginTimesChosen(await setFirstLoginTimes(access, kind));
+  if (await owner.asksLoginTimes()) return owner.answerLoginTimes(access, kind);
   await setLoginTimes(access, kind);
   await owner.noteLoginTimesChosen();
 }

@@ -334,6 +334,11 @@ test("a household whose password is older than the question about the logins is 
   assert.equal(await askedAround(failingRoot, choose("closed")), still);
   assert.equal(await askedAround(failingRoot, choose("always")), [true, false, true]);
 
+  const duringUpdate: RemoteAccess = (request) => (request === "closed" ? failingRoot : cardWith())(request);
+  const giveIn = (owner: Browser, url: string) =>
+    choose("closed")(owner, url).then(() => choose("always")(owner, url));
+  assert.equal(await askedAround(duringUpdate, giveIn), [true, false, true]);
+
   const remove = (owner: Browser, url: string) =>
     owner.send(url, "owner/parties/remove-installer", { password: PASSWORD }, { keepsUpdates: true });
   assert.equal(await askedAround(cardWith(), remove), once);
