@@ -31,6 +31,8 @@ export const bankRow = z.object({
   unknownOrder: z.string().optional(),
   /** The accounts that the row was recorded for before it was corrected, in their order. */
   formerAccounts: z.array(z.string()).optional(),
+  /** For a row of a file that may have only part of a day: the file's format, a space, and a hash of the row's texts. */
+  fingerprint: z.string().optional(),
   /** The entry of the history that added the row. */
   entry: z.int().optional(),
   /** Set if no statement has the row: it is a line of a list of payments, or stands for a payment in cash. */
@@ -52,6 +54,14 @@ const schema = z.object({ rows: z.array(bankRow).default([]) });
 /** Returns true for a row that a bank has stated. */
 export function isOfBank({ source }: BankRow): boolean {
   return source === undefined;
+}
+
+/** Returns true if two rows of the same day and amount are known to differ. Each format has its own texts for a row. */
+export function areDistinct(
+  { fingerprint: one }: Pick<BankRow, "fingerprint">,
+  { fingerprint: other }: Pick<BankRow, "fingerprint">,
+): boolean {
+  return one !== other && one?.split(" ")[0] === other?.split(" ")[0];
 }
 
 /**
@@ -124,7 +134,9 @@ export function withBankRows(before: readonly BankRow[], added: readonly BankRow
     const unpaired: BankRow[] = [];
     for (const row of left) {
       const places = unused.get(keyOf(row)) ?? [];
-      const found = places.findIndex((at) => isSame(all[at] as BankRow, row));
+      const found = places.findIndex(
+        (at) => isSame(all[at] as BankRow, row) && !areDistinct(all[at] as BankRow, row),
+      );
       const [at] = found < 0 ? [] : places.splice(found, 1);
       if (at === undefined) unpaired.push(row);
       else all[at] = completedRow(all[at] as BankRow, row);
@@ -134,7 +146,10 @@ export function withBankRows(before: readonly BankRow[], added: readonly BankRow
   return [...all, ...left];
 }
 
-function completedRow({ source, ...stored }: BankRow, { source: addedSource, ...added }: BankRow): BankRow {
+function completedRow(
+  { source, ...stored }: BankRow,
+  { source: addedSource, fingerprint, ...added }: BankRow,
+): BankRow {
   return {
     ...added,
     ...stored,
@@ -143,5 +158,6 @@ function completedRow({ source, ...stored }: BankRow, { source: addedSource, ...
     order: stored.order ?? added.order,
     // A line of a list becomes the bank's row once a statement has it.
     ...(source && addedSource && { source }),
+    ...(source && fingerprint && { fingerprint }),
   };
 }

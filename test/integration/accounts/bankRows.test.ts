@@ -7,7 +7,7 @@ import { planAdjustment } from "../../../agent/app/accounts/books/planAdjustment
 import { openCommunity } from "../../../agent/app/community/community.ts";
 import { communityAccounting } from "../../../agent/app/community/communityAccounting.ts";
 import { planChange } from "../../../agent/web/accounts/planChange.ts";
-import { camtOf, entryOf } from "../../support/accounts/bankFiles.ts";
+import { camtOf, entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
 import { withChangingAccounts } from "../../support/accounts/changingAccounts.ts";
 import { ANNA_IN, ANNA_OUT, BEN_IN, newBills, withCommunity } from "../../support/accounts/communityWorld.ts";
 import { hledgerBalances } from "../../support/accounts/hledger.ts";
@@ -59,6 +59,15 @@ function withAccounts(use) {
 
 const SUM = "2026-12-20,93.00,,Sammler 2 Posten";
 
+/** Builds a CAMT.054 file with one transfer of 50.00 on 15 December. */
+function notificationOf(bankReference: string, text: string): string {
+  return camtOf(entryOf("50.00", transactionOf(text)))
+    .replace("<NtryDtls>", `<AcctSvcrRef>${bankReference}</AcctSvcrRef><NtryDtls>`)
+    .replace("camt.053", "camt.054")
+    .replaceAll("BkToCstmrStmt", "BkToCstmrDbtCdtNtfctn")
+    .replaceAll("Stmt>", "Ntfctn>");
+}
+
 test("a row is split, reassigned and restored, and its statement changes none of that", () =>
   withAccounts(async ({ statement, books, balances, findings, undoLast }) => {
     await statement(SUM);
@@ -88,6 +97,91 @@ test("a row counts once if its payments are listed or typed", () =>
     );
     assert.equal(await balances(), { Bank: 105, "0001": -67, "0002": -38 });
     assert.equal(await findings(), []);
+  }));
+
+for (const day of ["2026-11-05", "2026-11-19", "2027-01-05"])
+  test(`a payment in cash on ${day} does not hide another member's equal transfer`, () =>
+    withAccounts(async ({ statement, type, books, json, balances, findings }) => {
+      await statement("2026-11-05,50.00,,Danke", "2027-01-08,5.00,,Strom 0002");
+      await type("1", "50.00", day);
+      const { rows, withoutRow } = await json("rows");
+      assert.equal(rows, [
+        {
+          id: "2026-11-05.1",
+          date: "2026-11-05",
+          cents: 5000,
+          state: "unassigned",
+          unassignedCents: 5000,
+          payments: [],
+        },
+      ]);
+      assert.equal(
+        withoutRow.map(({ account }) => account),
+        ["0001"],
+      );
+      assert.equal(await findings(), ["unassigned-rows 5000"]);
+
+      await books("assign 2026-11-05.1 2 --yes");
+      await books(`assign ${withoutRow[0].id} --cash --yes`);
+      assert.equal(await balances(), { Bank: 55, Cash: 50, "0001": -50, "0002": -55 });
+      assert.equal(await findings(), []);
+    }));
+
+for (const day of ["2026-11-02", "2026-11-05", "2027-01-05"])
+  test(`a payment that is typed on ${day} for a row counts once, before and after the row is assigned`, () =>
+    withAccounts(async ({ statement, type, books, balances, findings }) => {
+      await type("2", "50.00", day);
+      await statement("2026-11-05,50.00,,Danke");
+      assert.equal(await balances(), { Bank: 50, "0002": -50 });
+
+      assert.match(await books("assign 2026-11-05.1 2 --yes"), "not recorded again: 50.00 of account 0002");
+      await statement("2026-11-05,50.00,,Danke");
+      assert.equal(await balances(), { Bank: 50, "0002": -50 });
+      assert.equal(await findings(), []);
+    }));
+
+test("an equal payment in a second notification is a question, and no file repeats either payment", () =>
+  withAccounts(async ({ must, file, pay, statement, balances, findings }) => {
+    const [first, second] = ["A1", "A2"].map((one) => notificationOf(one, "Strom 0002"));
+    await pay(first);
+    assert.match((await pay(first)).out, "1 already recorded");
+    const { out } = await pay(second);
+    assert.match(out, "a payment of this size is already recorded");
+    assert.equal(await findings(), ["unassigned-rows 5000"]);
+
+    const [, id] = /\(row (\w+)\)/.exec(out) ?? [];
+    await must("pay", await file("second.xml", second), "--answer", `${id}=0002`, "--yes");
+    for (const again of [first, second]) assert.match((await pay(again)).out, "1 already recorded");
+    const row = "2026-12-15,50.00,Ben Example,Strom 0002";
+    assert.match((await statement(row, row)).out, "2 already recorded");
+    assert.equal(await balances(), { Bank: 100, "0002": -100 });
+    assert.equal(await findings(), []);
+  }));
+
+test("notifications repeat no payment of a whole day's statement", () =>
+  withAccounts(async ({ pay, statement, balances }) => {
+    const row = "2026-12-15,50.00,Ben Example,Strom 0002";
+    await pay(notificationOf("A1", "Strom 0002"));
+    await statement(row, row);
+    for (const one of ["A2", "A1"])
+      assert.match((await pay(notificationOf(one, "Strom 0002"))).out, "1 already recorded");
+    assert.equal(await balances(), { Bank: 100, "0002": -100 });
+  }));
+
+test("a notification's row is not taken for an equal one that is unassigned, assigned or corrected", () =>
+  withAccounts(async ({ pay, books, balances }) => {
+    const files = ["Danke", "Danke", "Strom 0002", "Strom 0002"].map((text, at) =>
+      notificationOf(`A${at}`, text),
+    );
+    await pay(files[0]);
+    await pay(files[1]);
+    await books("assign 2026-12-15.1 1 --yes");
+    await pay(files[2]);
+    assert.equal(await balances(), { Bank: 150, "0001": -50, "0002": -50, Suspense: -50 });
+
+    await books("undo payment-2.1 --yes");
+    for (const one of files.toReversed()) await pay(one);
+    assert.equal(await balances(), { Bank: 200, "0001": -50, "0002": -50, Suspense: -100 });
   }));
 
 test("a list's line does not give its account to another payer's equal row", () =>
@@ -180,6 +274,14 @@ test("undoing a typed payment names the bank's row, which the review then lists"
     await statement("2026-12-20,31.00,Ben Example,Strom 0002");
     assert.match(await books("undo payment-1.1 --yes"), "the bank's statement has 31.00 on 2026-12-20");
     assert.equal(await findings(), ["unassigned-rows 3100"]);
+  }));
+
+test("a row keeps its payment when an equal one of its account and day is undone", () =>
+  withAccounts(async ({ must, statement, findings, undoLast }) => {
+    await statement("2026-12-20,31.00,Ben Example,Strom 0002");
+    await must("community", "payment", "2", "--paid-in", "31", "--on", "2026-12-20", "--again", "--yes");
+    await undoLast();
+    assert.equal(await findings(), []);
   }));
 
 test("a payment that no statement has is a difference until it is marked as cash", () =>

@@ -40,6 +40,7 @@ test("bills, corrections, returns, fees and unassigned rows add up to the open i
     ];
     await ok(`pay ${await file(["date,amount,reference", ...rows].join("\n"))} --yes`);
     await ok("site book 25 --from cash --to 2 --on 2026-01-01 --yes");
+    await ok("books assign 2025-12-31.2 2 --yes");
     await ok("site book 1.50 --from 2 --to 1 --on 2026-01-01 --yes");
     await ok("site tenant 1 --address Elsewhere");
     await ok("books adjust 2 --credit 6 --text Goodwill --yes");

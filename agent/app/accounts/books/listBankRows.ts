@@ -27,7 +27,9 @@ export async function listBankRows(
     return { id: itemId(one), account: one.account, date: one.date, cents: paidCents(one, terms) };
   };
   const rowView = ({ id, date, cents, parts, unassigned }: RowState): BankRowsView["rows"][number] => {
-    const payments = parts.flatMap((part) => part.payments).map(paymentView);
+    const payments = parts
+      .flatMap((part) => (unassigned.includes(part.row) ? [] : part.payments))
+      .map(paymentView);
     const state = unassigned.length > 0 ? "unassigned" : payments.length > 0 ? "assigned" : "other";
     return { id, date, cents, state, unassignedCents: centsIn(unassigned), payments };
   };

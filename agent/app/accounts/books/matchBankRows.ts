@@ -49,6 +49,8 @@ export function matchBankRows(
     },
     // A return was booked without a fee that its row does not state, or for the wrong debit.
     { keys: [dayOf, dayOf], fits: (one, row) => one.kind === "bounced" && row.cents < 0 },
+    { keys: byAmount, fits: wasRecordedFor },
+    // For a row without an account, these pairs only keep the journal from counting the money twice.
     { keys: byAmount, fits: (one, row) => isOwn(one, row) && one.date === row.date },
     { keys: byAmount, fits: (one, row) => isOwn(one, row) && isNotTooEarly(one, row) },
   ];
@@ -62,6 +64,11 @@ export function matchBankRows(
 /** Returns true if the treasurer has said that a row is not the payment of any account. */
 export function belongsToNobody({ isOther, account }: BankRow): boolean {
   return isOther === true && account === null;
+}
+
+/** Returns true if a row has lost a payment of this account and day, as it does when one of two equal ones is undone. */
+export function wasRecordedFor(one: Movement, row: BankRow): boolean {
+  return row.account === null && row.formerAccounts?.at(-1) === one.account && row.date === one.date;
 }
 
 /** Returns true if a payment that was entered by hand can be part of a row. */

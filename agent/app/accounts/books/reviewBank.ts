@@ -75,7 +75,10 @@ function differences(
 ): readonly BankFault[] {
   const [own, other] = byBankAccount(statements);
   const newest = other === undefined ? own?.at(-1) : undefined;
-  const missing = missingOnStatements(states);
+
+  // The journal counts a payment and an equal unassigned row once, so such a payment causes no difference.
+  const paired = new Set(states.rows.flatMap(({ parts }) => parts.flatMap(({ payments }) => payments)));
+  const missing = missingOnStatements(states).filter((one) => !paired.has(one));
   const faultOf = (cents: number, what: string, from: string, to: string): readonly BankFault[] => {
     const within = missing.filter(({ date }) => from <= date && date <= to);
     const named = within.map((one) => {

@@ -7,7 +7,7 @@
 import { groupsOf } from "../../../base/groupsOf.ts";
 import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
 import { centsIn } from "../document/billDocument.ts";
-import { belongsToNobody, matchBankRows } from "./matchBankRows.ts";
+import { belongsToNobody, matchBankRows, wasRecordedFor } from "./matchBankRows.ts";
 import { isMoney, type Movement, withoutReversed } from "./movement.ts";
 import type { Terms } from "./postings.ts";
 import type { History } from "./readHistory.ts";
@@ -20,7 +20,7 @@ export type RowState = {
   readonly cents: number;
   /** What is stored for it. There are several parts if it is split. */
   readonly parts: readonly [RowPart, ...RowPart[]];
-  /** The parts that no payment stands for, unless they are known to belong to no account. */
+  /** The parts that no payment is known to stand for, unless they are known to belong to no account. */
   readonly unassigned: readonly BankRow[];
 };
 
@@ -29,7 +29,7 @@ export type RowPart = { readonly row: BankRow; readonly payments: readonly Movem
 export type RowStates = {
   /** In the order of their days. */
   readonly rows: readonly RowState[];
-  /** The payments that have no row and were not made in cash. */
+  /** The payments that are not known to have a row and were not made in cash. */
   readonly withoutRow: readonly Movement[];
   /** The first and the last day of the imported statements. Both are empty if there are none. */
   readonly days: { readonly first: string; readonly last: string };
@@ -41,6 +41,14 @@ export function rowStates({ accounts, bankRows, statements }: History, terms: Te
   const paymentsOf = new Map<BankRow, Movement[]>();
   for (const [payment, row] of matched) paymentsOf.set(row, [...(paymentsOf.get(row) ?? []), payment]);
 
+  // Anybody may have paid an equal amount, so one payment does not explain a row that names no account.
+  const explained = new Map(
+    [...paymentsOf].filter(
+      ([row, all]) => row.account !== null || all.length > 1 || all.some((one) => wasRecordedFor(one, row)),
+    ),
+  );
+  const withRow = new Set([...explained.values()].flat());
+
   const stated = bankRows.filter(isOfBank).sort((one, other) => one.date.localeCompare(other.date));
   const partOf = (row: BankRow) => ({ row, payments: paymentsOf.get(row) ?? [] });
   const rows = groupsOf(stated, ({ date }) => date).flatMap((day) =>
@@ -51,7 +59,7 @@ export function rowStates({ accounts, bankRows, statements }: History, terms: Te
         date: first.date,
         cents: centsIn(all),
         parts: [partOf(first), ...others.map(partOf)],
-        unassigned: all.filter((row) => !paymentsOf.has(row) && !belongsToNobody(row)),
+        unassigned: all.filter((row) => !explained.has(row) && !belongsToNobody(row)),
       };
     }),
   );
@@ -62,7 +70,7 @@ export function rowStates({ accounts, bankRows, statements }: History, terms: Te
   ].sort();
   return {
     rows,
-    withoutRow: withoutReversed(movements).filter((one) => isMoney(one) && !matched.has(one)),
+    withoutRow: withoutReversed(movements).filter((one) => isMoney(one) && !withRow.has(one)),
     days: { first: days[0] ?? "", last: days.at(-1) ?? "" },
   };
 }

@@ -1,7 +1,7 @@
 /** Recognises the rows of a statement that the treasurer has assigned or split since an earlier import. */
 
 import { groupsOf } from "../../../base/groupsOf.ts";
-import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
+import { areDistinct, type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
 import { centsOf } from "../bills/figures.ts";
 import { wholeRows } from "../books/rowStates.ts";
 import { centsIn } from "../document/billDocument.ts";
@@ -12,7 +12,7 @@ import type { OpenRow } from "./screenRows.ts";
 export type StoredParts = readonly [BankRow, ...BankRow[]];
 
 /**
- * Returns what is stored for each such row. A stored row has no text, so only its day and its amount identify it.
+ * Returns what is stored for each such row. A stored row has no text, so its day, its amount and any fingerprint identify it.
  *
  * @param bookedTo the rows that an earlier payment already accounts for
  */
@@ -33,8 +33,12 @@ export function assignedRows(
     const rows = byKey.get(`${equal[0][0].date} ${centsIn(equal[0])}`) ?? [];
     const { assigned, free } = unpaired(equal, rows, bookedTo);
     for (const parts of assigned) {
-      const row = likeliest([...free], parts, terms);
-      if (row === undefined) break;
+      const row = likeliest(
+        [...free].filter((one) => !areDistinct(one, parts[0])),
+        parts,
+        terms,
+      );
+      if (row === undefined) continue;
       free.delete(row);
       found.set(row, parts);
     }

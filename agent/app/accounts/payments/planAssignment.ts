@@ -211,7 +211,7 @@ function toCash(id: string, states: RowStates, terms: Terms): Change {
 
 /** Returns the whole row without an account. It still names the import that brought it. */
 function unassignedRow({ date, cents, parts }: RowState): BankRow {
-  const { entry, unknownOrder } = parts[0].row;
+  const { entry, unknownOrder, fingerprint } = parts[0].row;
   const formerAccounts = [
     ...new Set(parts.flatMap(({ row }) => [row.formerAccounts ?? [], row.account ?? []].flat())),
   ];
@@ -223,6 +223,7 @@ function unassignedRow({ date, cents, parts }: RowState): BankRow {
     order: null,
     unknownOrder,
     formerAccounts,
+    ...(fingerprint && { fingerprint }),
     entry,
     isAssigned: true,
   };

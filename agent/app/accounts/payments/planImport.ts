@@ -8,7 +8,7 @@
 
 import { mapPausably, type Pausable, ROWS_PER_PAUSE } from "../../../base/pausable.ts";
 import { SKIP } from "../../../config/stored/bankImportsFile.ts";
-import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
+import { areDistinct, type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
 import { hashOf } from "../../../core/hash.ts";
 import { msg } from "../../../input/message.ts";
 import type { Statement } from "../bank/statement.ts";
@@ -51,7 +51,7 @@ export function* planImport(statement: Statement, terms: ImportTerms): Pausable<
     answeredAccounts: new Set(answers.kept.values()),
   };
 
-  const bookedTo = new Map(yield* claimEarlier(open, answers, facts.unclaimed));
+  const bookedTo = new Map(yield* claimEarlier(open, answers, facts.unclaimed, terms));
   const assigned = followAssignments(open, bookedTo, answers.kept, facts, terms);
   checkAnswers(screened, answers, bookedTo, facts);
   const { decisions, bookings } = yield* decideRows(open, bookedTo, answers, facts);
@@ -150,10 +150,15 @@ function typedPayments(terms: ImportTerms): ImportTerms["earlier"] {
 /** Answers the rows whose payment was moved or reversed, so that an overlapping statement cannot repeat the mistake. */
 function followCorrections(open: readonly OpenRow[], kept: Map<string, string>, terms: ImportTerms): void {
   const answered = new Set<OpenRow>();
-  for (const { date, cents, account, formerAccounts, isAssigned, source } of terms.bankRows ?? []) {
+  for (const stored of terms.bankRows ?? []) {
+    const { date, cents, account, formerAccounts, isAssigned, source } = stored;
     if (formerAccounts === undefined || isAssigned || source === "cash") continue;
     const same = open.filter(
-      (row) => row.date === date && centsOf(row.amount, terms) === cents && !answered.has(row),
+      (row) =>
+        row.date === date &&
+        centsOf(row.amount, terms) === cents &&
+        !answered.has(row) &&
+        !areDistinct(row, stored),
     );
     const row =
       same.find(({ id }) => formerAccounts.includes(kept.get(id) ?? "")) ??
@@ -205,7 +210,16 @@ function* claimEarlier(
   rows: readonly OpenRow[],
   { given, kept }: AllAnswers,
   unclaimed: UnclaimedPayments,
+  terms: ImportTerms,
 ): Pausable<ReadonlyMap<OpenRow, string>> {
+  // A payment that belongs to a distinct row stays unclaimed, so that this row becomes a question.
+  const stored = Map.groupBy(
+    terms.bankRows?.filter(isOfBank) ?? [],
+    (one) => `${one.account} ${one.date} ${one.cents}`,
+  );
+  const isFurther = (row: OpenRow, account: string) =>
+    stored.get(`${account} ${row.date} ${centsOf(row.amount, terms)}`)?.every((one) => areDistinct(one, row));
+
   const certain = ({ match }: OpenRow) => (match.kind === "certain" ? match.account : undefined);
   const exact = (row: OpenRow) => [row.amount, -(statedOriginal(row) ?? -row.amount)];
   // A return was booked without its fee, which this file may not state.
@@ -232,6 +246,7 @@ function* claimEarlier(
       const claimed = accountsOf(row).find(
         (account) =>
           account !== undefined &&
+          !isFurther(row, account) &&
           amountsOf(row, account).some((amount) => unclaimed.claim({ account, date: row.date, amount })),
       );
       if (claimed !== undefined) bookedTo.set(row, claimed);
@@ -285,7 +300,7 @@ function bankRowOf(
   terms: ImportTerms,
   accounts: DecisionFacts["accounts"],
 ): BankRow {
-  const { date, amount, row } = open;
+  const { date, amount, row, fingerprint } = open;
   const booking = decision.kind === "book" ? decision.booking : null;
   const account = decision.kind === "already-booked" ? decision.account : (booking?.account ?? null);
 
@@ -306,6 +321,7 @@ function bankRowOf(
     account,
     order,
     ...(unknownOrder && { unknownOrder }),
+    ...(fingerprint && { fingerprint }),
     // Only a bank states a fee, so such a line is a statement's row to which somebody has added the account.
     ...(isListed(open.match) && fee === 0n && { source: "list" }),
   };

@@ -28,7 +28,12 @@ const ACCOUNT_DIGITS = 10;
 type Screened = { readonly id: string; readonly row: OrderRow; readonly match: AccountMatch };
 
 /** A row that can be booked once its account is known. */
-export type OpenRow = Screened & { readonly kind: "open"; readonly date: string; readonly amount: bigint };
+export type OpenRow = Screened & {
+  readonly kind: "open";
+  readonly date: string;
+  readonly amount: bigint;
+  readonly fingerprint: string | undefined;
+};
 export type SetAsideRow = Screened & {
   readonly kind: "set-aside";
   readonly reason: SkipReason;
@@ -57,7 +62,7 @@ export function* screenRows(
       const { date, amount } = row;
       const obstacle = obstacleOf(row, match, terms);
       if (obstacle === null && date !== null && amount !== null)
-        return { kind: "open", id, row, match, date, amount };
+        return { kind: "open", id, row, match, date, amount, fingerprint: fingerprintOf(row, statement) };
       const { reason = "unreadable", note = "", fault = null } = obstacle ?? {};
       // A footer can name the account holder, who may also be a payer.
       const isPayers = match.kind === "weak" ? match.reason !== "name-only" : match.kind !== "none";
@@ -174,6 +179,16 @@ function obstacleOf(row: StatementRow, match: AccountMatch, terms: ImportTerms):
 
 function faulty(reason: SkipReason, column: string, message: string, fix: string): Obstacle {
   return { reason, note: msg`${column} ${message}`, fault: { column, message, fix } };
+}
+
+/** Tells equal rows apart if their files may have only part of a day. `details` has the bank's reference. */
+function fingerprintOf(row: OrderRow, { format, isBalanceChecked }: Statement): string | undefined {
+  const isPartial = format === "camt.054" || (format === "camt.052" && !isBalanceChecked);
+  // An order has other texts as a part of a collective booking than as a row of its own.
+  if (!isPartial || row.order !== undefined || row.orderedOn !== undefined) return undefined;
+
+  const texts = [row.payer, row.reference, row.details].join("\n");
+  return `${format} ${hashOf(new TextEncoder().encode(texts)).slice(0, ID_DIGITS)}`;
 }
 
 /** Returns a function that hashes a row's content, and counts equal rows to keep their ids apart. */
