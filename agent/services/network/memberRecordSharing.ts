@@ -38,8 +38,12 @@ export type RecordKind<Content> = {
     signer: { readonly publicKey: Uint8Array; readonly chainId: Hash },
     verify: Verify,
   ): Verdict<unknown>;
-  /** Returns the content of this home's next record, or null if the last one still applies. */
-  next(last: Content | undefined): Content | null;
+  /**
+   * Returns the content of this home's next record, or null if the last one still applies.
+   *
+   * @param mayBeOld true until a neighbour has answered, because a restored gateway may lack its newest record
+   */
+  next(last: Content | undefined, mayBeOld: boolean): Content | null;
   /** Returns the encoded records that were kept last, or null if there are none. */
   stored(): Uint8Array | null;
   /** Durably stores the records. */
@@ -78,6 +82,8 @@ const TIMEOUT_MS = 10_000;
 const MAX_FAILURES = 3;
 /** Limits the traffic and the disk writes that a home can cause by changing its record all the time. */
 const CHANGES = { burst: 30, everyMs: 600_000 } as const;
+/** A gateway that no neighbour answers relies on its stored record after this time. */
+const ALONE_MS = 3_600_000;
 const NO_RECORDS = encode([]);
 const NO_DIGEST = hashOf(NO_RECORDS);
 
@@ -94,6 +100,7 @@ export class MemberRecordSharing<Content> {
   #kept = "";
   #changesPaidAtMs = 0;
   #repeatedAtMs = 0;
+  #mayBeOldUntilMs = 0;
   #isStopped = true;
   #cancel: Cancel = () => {};
   #saving: Promise<void> = Promise.resolve();
@@ -115,6 +122,7 @@ export class MemberRecordSharing<Content> {
   start(): void {
     const stored = this.#kind.stored() ?? NO_RECORDS;
     this.#isStopped = false;
+    this.#mayBeOldUntilMs = this.#modules.clock.monotonicMs() + ALONE_MS;
     this.#merge(stored, "this gateway's disk");
     if (hashOf(stored) === this.#digest) this.#kept = this.#content();
     this.#kind.channel?.serve(async (request) => this.#answer(request));
@@ -202,9 +210,9 @@ export class MemberRecordSharing<Content> {
   }
 
   async #publish(): Promise<void> {
-    const { self, signer, chainId, members } = this.#modules;
+    const { self, signer, chainId, members, clock } = this.#modules;
     const last = this.#records.get(self);
-    const content = this.#kind.next(last);
+    const content = this.#kind.next(last, clock.monotonicMs() < this.#mayBeOldUntilMs);
     if (content === null) return;
     const claim = { ...content, member: self, counter: (last?.counter ?? 0) + 1 };
     if (claim.counter > this.#kind.maxCounter || !members().some(({ id }) => id === self)) return;
@@ -222,7 +230,10 @@ export class MemberRecordSharing<Content> {
     const answer = await channel.ask(peerId, hashBytes(digest), limits).catch(() => null);
     if (answer === null && ++neighbour.failures < MAX_FAILURES) return;
     Object.assign(neighbour, { told: digest, fetched: announced, failures: 0, isRefusing: answer === null });
-    if (answer !== null) this.#merge(answer, peerId);
+    if (answer === null) return;
+
+    this.#merge(answer, peerId);
+    this.#mayBeOldUntilMs = 0;
   }
 
   /** Answers a digest with all records, or with none if the neighbour has the same ones. */

@@ -54,11 +54,14 @@ export function mismatchSharing(modules: MismatchSharingModules): MemberRecordSh
     read: readMismatchReports,
     signBytes: mismatchSignBytes,
     validate: validateMismatchReport,
-    next: (last) => {
+    next: (last, mayBeOld) => {
       // A reported time stays, and a wrong one would hold the wrong bills.
       if (clock.trust() === "unsynchronised") return null;
 
+      // The neighbours may have the true end of a period that is open in a restored report.
       const reported = last?.periods ?? [];
+      if (mayBeOld && reported.some(({ to }) => to === null)) return null;
+
       const periods = periodsToReport(mismatches(), reported, { nowMs: clock.nowMs(), intervalMs });
       return areSamePeriods(periods, reported) ? null : { periods };
     },

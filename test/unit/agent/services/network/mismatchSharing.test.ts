@@ -275,6 +275,7 @@ for (const errorMs of [-1_000 * HOUR, 1_000 * HOUR])
     const street = new Street();
     street.own.a = [OPEN];
     const first = street.start("a");
+    street.start("b");
     await street.clock.advance(MINUTE);
     await first.stop();
 
@@ -288,5 +289,42 @@ for (const errorMs of [-1_000 * HOUR, 1_000 * HOUR])
     await street.clock.advance(MINUTE);
     assert.equal(street.storedAt("a"), [{ ...REPORTED, to: Math.ceil(street.clock.nowMs() / QUARTER) }]);
   });
+
+test("a restored report with an open period does not replace the end that the neighbours have", async () => {
+  // Two reports with one counter would be chosen by their signatures, so several are tried.
+  for (let hours = 1; hours <= 8; hours++) {
+    const street = new Street();
+    street.own.a = [OPEN];
+    const a = street.start("a");
+    street.start("b");
+    await street.clock.advance(HOUR);
+    const copy = street.disks.a!;
+    street.own.a = [{ ...OPEN, untilMs: 12 * QUARTER }];
+    await street.clock.advance(HOUR);
+    await a.stop();
+    await street.clock.advance(hours * HOUR);
+
+    Object.assign(street, { links: [], own: {}, disks: { ...street.disks, a: copy } }).start("a");
+    await street.clock.advance(10 * MINUTE);
+    street.links = ["ab"];
+    await street.clock.advance(2 * HOUR);
+    assert.equal([street.storedAt("a"), street.storedAt("b")], Array(2).fill([{ ...REPORTED, to: 12 }]));
+  }
+});
+
+test("a gateway that no neighbour answers ends a period that it no longer knows after an hour", async () => {
+  const street = new Street();
+  street.own.a = [OPEN];
+  const first = street.start("a");
+  await street.clock.advance(MINUTE);
+  await first.stop();
+
+  street.own.a = [];
+  street.start("a");
+  await street.clock.advance(59 * MINUTE);
+  assert.equal(street.storedAt("a"), [REPORTED]);
+  await street.clock.advance(2 * MINUTE);
+  assert.equal(street.storedAt("a"), [{ ...REPORTED, to: Math.ceil(street.clock.nowMs() / QUARTER) }]);
+});
 
 test.run();
