@@ -49,7 +49,11 @@ export async function startStatus(
   closers.push(async () => installation.stop());
   installation.start();
   // Of two periods with the same start, the later one is reported, and only the counters' checks have a factor.
-  const mismatches = () => [...installation.mismatches(), ...counterChecks.mismatches()];
+  const mismatches = () => [
+    ...installation.mismatches(),
+    ...counterChecks.misplaced(),
+    ...counterChecks.mismatches(),
+  ];
   startMismatchReports({ ...services, mismatches }, closers);
   const adminKey = new AdminKeyWatch(services);
   closers.push(() => adminKey.stop());

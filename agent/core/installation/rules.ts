@@ -168,8 +168,7 @@ function unsettledDirection(
     case "generation":
       return has(meter, "grid") ? null : "import";
     case "grid":
-      // With an enrolled generator, `arrangementFaults` reports the missing counter without any flow.
-      return importWh !== null && exportWh === null && !has(meter, "generation") ? "export" : null;
+      return importWh !== null && exportWh === null ? "export" : null;
     case null:
       return null;
     default:

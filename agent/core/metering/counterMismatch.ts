@@ -48,3 +48,13 @@ export type CounterMismatch = {
   /** What the sampled power implies for the same time. It is an estimate. */
   readonly implied: EnergyFlows;
 };
+
+/** Returns an open mismatch whose factor of 0 says that its amount is not known. */
+export function unknownAmount(
+  { point, meter, role, serial }: Pick<CounterMismatch, "point" | "meter" | "role" | "serial">,
+  sinceMs: number,
+): CounterMismatch {
+  const none = { importWh: 0, exportWh: 0 };
+  const cause = { kind: "scale", factor: 0 } as const;
+  return { point, meter, role, serial, cause, sinceMs, untilMs: null, counted: none, implied: none };
+}

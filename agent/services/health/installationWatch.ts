@@ -10,8 +10,7 @@ import { type Observation, observationOf } from "../../core/installation/observa
 import type { Finding, Installation } from "../../core/installation/rules.ts";
 import { type Evidence, findingsOf, NO_EVIDENCE, withObservation } from "../../core/installation/verdict.ts";
 import type { Fuel, MeterRole } from "../../core/membership/meterRoles.ts";
-import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
-import { NO_FLOWS } from "../../core/metering/uncountedEnergy.ts";
+import { type CounterMismatch, unknownAmount } from "../../core/metering/counterMismatch.ts";
 import { DAY_MS } from "../../core/units.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { MeterSample } from "../../ports/meter.ts";
@@ -27,6 +26,8 @@ type Known = {
   readonly round: number;
   /** Since when the observations have shown or suggested a finding, on the monotonic clock. */
   readonly sinceMs: number;
+  /** Since when the meter has warned of a problem of its own in every observation, and whether in more than one. */
+  readonly warning?: { readonly sinceMs: number; readonly isLasting: boolean } | undefined;
 };
 
 /** The dependencies of {@link InstallationWatch}. */
@@ -90,27 +91,22 @@ export class InstallationWatch {
   }
 
   /**
-   * Returns an open mismatch for each confirmed finding that affects the counted energy. Its factor of 0 says that the
-   * amount is not known. Its start follows the clock as it is now.
+   * Returns an open mismatch for each confirmed finding that affects the counted energy, and for each lasting warning.
+   * Its start follows the clock as it is now.
    */
   mismatches(): readonly CounterMismatch[] {
     const { meters, clock } = this.#modules;
     const offsetMs = clock.nowMs() - clock.monotonicMs();
-    return meters().flatMap(({ meter, place }) =>
-      this.#findingsOf(meter)
-        .filter(affectsEnergy)
-        .map((finding) => ({
-          point: meter.point ?? null,
-          meter: place,
-          role: concernedRole(finding, meter),
-          serial: meter.serial ?? "",
-          cause: { kind: "scale", factor: 0 },
-          sinceMs: offsetMs + (this.#known.get(keyOf(meter))?.sinceMs ?? 0),
-          untilMs: null,
-          counted: NO_FLOWS,
-          implied: NO_FLOWS,
-        })),
-    );
+    return meters().flatMap(({ meter, place }) => {
+      const { sinceMs = 0, warning } = this.#known.get(keyOf(meter)) ?? {};
+      const position = { point: meter.point ?? null, meter: place, serial: meter.serial ?? "" };
+      const open = (role: MeterRole, fromMs: number) =>
+        unknownAmount({ ...position, role }, offsetMs + fromMs);
+
+      const findings = this.#findingsOf(meter).filter(affectsEnergy);
+      const found = findings.map((finding) => open(concernedRole(finding, meter), sinceMs));
+      return warning?.isLasting ? [...found, open(meter.role, warning.sinceMs)] : found;
+    });
   }
 
   #findingsOf(meter: MeteredMeter): readonly Finding[] {
@@ -141,14 +137,18 @@ export class InstallationWatch {
       const endMs = this.#modules.clock.nowMs() + SAMPLES_PER_READ_OUT * meter.meter.sampleDurationMs;
       // The phases of the utility's meter are not judged, so its last sample has all that is needed.
       const read = endMs <= untilMs && !meter.isUtility ? await readOut(meter) : null;
-      const seen = read ?? sampled(meter.responses?.().newest?.sample);
+      const sample = meter.responses?.().newest?.sample;
+      const seen = read ?? sampled(sample);
       if (seen === null) continue;
 
       const before = this.#known.get(keyOf(meter));
       const evidence = withObservation(before?.evidence ?? NO_EVIDENCE, seen, installationOf(meter, all));
       const wasSuspected = before?.evidence.tallies.some((tally) => tally && affectsEnergy(tally.finding));
-      const sinceMs = before && wasSuspected ? before.sinceMs : this.#modules.clock.monotonicMs();
-      this.#known.set(keyOf(meter), { evidence, round: this.#round, sinceMs });
+      const nowMs = this.#modules.clock.monotonicMs();
+      const sinceMs = before && wasSuspected ? before.sinceMs : nowMs;
+      const warned = { sinceMs: before?.warning?.sinceMs ?? nowMs, isLasting: before?.warning !== undefined };
+      const warning = sample?.warning ? warned : undefined;
+      this.#known.set(keyOf(meter), { evidence, round: this.#round, sinceMs, warning });
     }
   }
 }

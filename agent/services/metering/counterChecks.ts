@@ -13,7 +13,7 @@ import {
   SUBJECTS,
   sampledPower,
 } from "../../core/metering/counterEvidence.ts";
-import { type CounterMismatch, isAmount } from "../../core/metering/counterMismatch.ts";
+import { type CounterMismatch, isAmount, unknownAmount } from "../../core/metering/counterMismatch.ts";
 import { COUNTERS, flowsOf, type PowerSample } from "../../core/metering/counterSpan.ts";
 import type { SampledPower } from "../../core/metering/intervalContent.ts";
 import { ownValuesAfter } from "../../core/metering/misplacedMeter.ts";
@@ -131,8 +131,10 @@ export class CounterChecks {
   }
 
   /** Returns the meters that have continued from each other's counters. One alone may just have been reset. */
-  misplaced(): readonly CheckedMeter[] {
-    const moved = [...this.#checked.values()].filter(({ own }) => own !== undefined);
+  misplaced(): readonly CounterMismatch[] {
+    const moved = [...this.#checked.values()].flatMap((one) =>
+      one.own ? unknownAmount(one, one.own.atMs) : [],
+    );
     return moved.length > 1 ? moved : [];
   }
 

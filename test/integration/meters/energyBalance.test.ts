@@ -174,12 +174,21 @@ test("two meters that change adapters are named, across a power cut, until they 
   const misplacedAfter = async (hours: number) => {
     await gateway.switchOn();
     await gateway.clock.advance(4 * hours * QUARTER_MS);
+    gateway.report();
     return gateway.alarms().filter(({ code }) => code === "METER_MISPLACED").length;
   };
 
   assert.equal([await misplacedAfter(1), await misplacedAfter(1)], [0, 2]);
   await gateway.switchOff(true);
   assert.equal([await misplacedAfter(1), await misplacedAfter(2)], [2, 0]);
+
+  // The meters changed places in the fifth interval, and the last report ends that time with the twentieth.
+  const first = Math.ceil(gateway.clock.nowMs() / QUARTER_MS) - 20;
+  const times = gateway.reported.filter(({ factorPpm }) => factorPpm === 0);
+  assert.equal(
+    times.map(({ meter, from, to }) => [meter, from - first, to! - first]),
+    [0, 1].map((meter) => [meter, 4, 20]),
+  );
 });
 
 test.run();

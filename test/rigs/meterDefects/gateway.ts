@@ -32,6 +32,7 @@ export type Alarm = Pick<FoundFault, "code" | "says" | "energy" | "lastedMs"> & 
 type Run = {
   readonly alarms: () => readonly Alarm[];
   readonly mismatches: () => readonly CounterMismatch[];
+  readonly misplaced: () => readonly CounterMismatch[];
   readonly stop: () => Promise<unknown>;
 };
 
@@ -64,7 +65,8 @@ export class Gateway {
 
   report(): void {
     const time = { nowMs: this.clock.nowMs(), intervalMs: QUARTER_MS };
-    if (this.#run) this.reported = periodsToReport(this.mismatches(), this.reported, time);
+    if (this.#run)
+      this.reported = periodsToReport([...this.#run.misplaced(), ...this.mismatches()], this.reported, time);
   }
 
   async switchOn(): Promise<void> {
@@ -117,6 +119,7 @@ export class Gateway {
     return {
       alarms,
       mismatches,
+      misplaced: () => checks.misplaced(),
       stop: () => Promise.all([metering.stop(), checks.stop(), meterRecords.stop()]),
     };
   }

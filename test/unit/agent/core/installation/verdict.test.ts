@@ -81,6 +81,12 @@ for (const [name, meter, readOut, expected] of [
   ["the master of another device", GRID, { ...IDLE, otherMaster: "same-bus" }, "warning other-master"],
   ["export at a grid meter", GRID, EXPORT, ""],
   ["export at a grid meter without that counter", GRID, UNCOUNTED_EXPORT, "warning unsettled-export"],
+  [
+    "the same with an enrolled plant",
+    { ...BEHIND_GRID, role: "grid" },
+    UNCOUNTED_EXPORT,
+    "warning unsettled-export",
+  ],
   ["export at a consumption meter", LOADS, EXPORT, "warning unsettled-export"],
   ["export that the installer has declared", { ...LOADS, generationBehind: true }, EXPORT, ""],
   ["a load behind a generation meter", PLANT, threePhases([900, 0, 0]), "warning unsettled-import"],

@@ -4,7 +4,7 @@ import * as assert from "uvu/assert";
 import type { MeterRole } from "../../../../../agent/core/membership/meterRoles.ts";
 import { periodsToReport } from "../../../../../agent/core/metering/mismatchPeriods.ts";
 import { HOUR_MS } from "../../../../../agent/core/units.ts";
-import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";
+import type { MeterReadOut, MeterSample } from "../../../../../agent/ports/meter.ts";
 import { InstallationWatch } from "../../../../../agent/services/health/installationWatch.ts";
 import { liveSample, watchMeter } from "../../../../../agent/services/metering/meterWatch.ts";
 import { DriverError } from "../../../../../drivers/driverError.ts";
@@ -56,6 +56,20 @@ test("a finding that began before the clock was set is dated by the correct time
   clock.stepWall(48 * HOUR_MS);
   clock.setTrust("synchronised");
   assert.is(reported()[0]?.from, 0);
+});
+
+test("a meter's own warning holds bills from its first observation, unless it passes at once", async () => {
+  const { after, reported, meters } = await scene("grid", () => threePhases([900, 900, 900]));
+  const periodsAfter = async (warning?: string) => {
+    meters[0]!.said.warning = warning;
+    await meters[0]?.meter.meter.sample();
+    await after(0.25);
+    return reported().map(({ cause, factorPpm, from }) => [cause, factorPpm, from]);
+  };
+
+  for (const warning of ["wiring", undefined, "wiring"]) assert.equal(await periodsAfter(warning), []);
+  assert.equal(await periodsAfter("wiring"), [["scale", 0, 2]]);
+  assert.equal(await periodsAfter(), []);
 });
 
 test("another master holds bills only if it queries the same meter", async () => {
@@ -136,14 +150,16 @@ async function scene(
       if (readOutMs > 0) await new Promise<void>((resolve) => clock.after(readOutMs, resolve));
       return readOutAt(clock.monotonicMs() / HOUR_MS);
     };
+    const said: { warning?: string | undefined } = {};
+    const sample = async () => ({ ...(await device.sample()), ...said }) as MeterSample;
     const metered = {
       role,
       definition: "x",
       isUtility,
       unitId: at + 1,
-      meter: { ...device, readOut, sampleDurationMs },
+      meter: { ...device, sample, readOut, sampleDurationMs },
     };
-    return { device, meter: watchMeter(metered, clock) };
+    return { device, said, meter: watchMeter(metered, clock) };
   });
   for (const { meter } of meters) await meter.meter.sample();
 
