@@ -177,7 +177,9 @@ if (hasPrograms("the installer's access in the browser", "chromium"))
           await phone.press("Remove the installer’s access");
           await phone.sees("edso gets no more updates");
           assert.equal(await pageFlaws(phone), []);
+          const newBackupCode = phone.page.waitForRequest((one) => one.url().endsWith("/recovery/code"));
           await phone.does(["Your password", PASSWORD], "Remove the access");
+          await newBackupCode;
           await phone.sees("The gateway has no login and no update key.");
         },
       ).finally(() => browser.close());

@@ -70,7 +70,7 @@ export async function setFirstLoginTimes(
 
 /**
  * Ends the setup code with its sessions, any owner code, the health reports, support and the logins of a prepared card
- * and, unless the household keeps its updates, the update keys. It can be repeated after a failure.
+ * and, unless the household keeps its updates, the update keys. The household then needs a new backup code. It can be repeated after a failure.
  *
  * @throws OwnerError `OWNER_INSTALLER_NOT_REMOVED`, `OWNER_UNWRITABLE`
  */
@@ -86,7 +86,9 @@ export async function removeInstaller(access: InstallerAccess, keepsUpdates: boo
 
   await files.renewSetupCode();
   await access.endSetupSessions();
-  await files.choose({ setupReadsFromMs: null });
+
+  // Whoever had root could read the backup code, which would also open all later copies.
+  await files.choose({ setupReadsFromMs: null, keptBackupCodeHash: undefined });
   await allowReports(access, false);
   await audit({ action: keepsUpdates ? "installer-logins-removed" : "installer-removed" });
 }

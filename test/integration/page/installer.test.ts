@@ -17,6 +17,7 @@ import { edso, NOW_MS } from "../../support/commands/cliWorld.ts";
 import { FakeFounding } from "../../support/fakes/fakeFounding.ts";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
 import { Browser, ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
+import { keptBackupCode } from "../../support/web/keptBackupCode.ts";
 import { householdIn, OWN_CODE, type PageOverrides, withPage } from "../../support/web/pageWorld.ts";
 import { mountLack, withSmallDisk } from "../adapters/store/smallDisk.ts";
 
@@ -207,8 +208,13 @@ test("the owner sees the servers, and removes the installer only with the passwo
       assert.is(await remove(PASSWORD, false), "OWNER_INSTALLER_NOT_REMOVED");
       assert.not.match(await readFile(join(directory, "owner/audit.log"), "utf8"), "installer");
 
+      const needsBackupCode = async () => (await owner.ask(url, "owner")).body.needsBackupCode;
+      await keptBackupCode(directory);
+      assert.is(await needsBackupCode(), false);
+
       isFailing = false;
       assert.equal([await remove(PASSWORD, true), requests], [null, ["remove-all", "remove-logins"]]);
+      assert.is(await needsBackupCode(), true);
       assert.is(await new Browser().send(url, "session", { code }), "PAGE_CODE_WRONG");
       assert.is((await installer.ask(url, "state")).body, null);
 

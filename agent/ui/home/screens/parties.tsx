@@ -5,12 +5,13 @@ import { useEffect, useState } from "preact/hooks";
 import type { Login, RemoteAccessView } from "../../../ports/remoteAccess.ts";
 import type { PartiesView } from "../../../web/access/partiesView.ts";
 import { onDemand } from "../../frame/onDemand.tsx";
-import { refreshOwner } from "../../frame/session.ts";
+import { owner, refreshOwner } from "../../frame/session.ts";
 import { type Answer, act, askHousehold, Secret } from "../../gateway.ts";
 import { type Fault, useAction } from "../../shared/action.ts";
 import { Checkbox, Field, useFields } from "../../shared/fields.tsx";
 import { Button, FaultText, Form, FormEnd, FormFault, LinkRow, Notice } from "../../shared/form.tsx";
 import { dateText, isolateName } from "../../shared/format.ts";
+import { showBackupCode } from "../../signIn/recoveryCode.tsx";
 import { Item, Section } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { t } from "../messages.ts";
@@ -166,8 +167,13 @@ function Removal(props: {
     if (values.removalProof === "") return { field: "removalProof", text: missing };
 
     const fault = await send("remove-installer", { keepsUpdates, password: new Secret(values.removalProof) });
-    if (fault === null) onEnd(true);
-    return fault;
+    if (fault !== null) return fault;
+    onEnd(true);
+
+    // If this fails, Health says that the code is missing, and the next sign-in tries again.
+    await refreshOwner();
+    if (owner.value.needsBackupCode) await showBackupCode(values.removalProof);
+    return null;
   };
 
   // The button that had the focus is gone.
