@@ -12,6 +12,7 @@ import { type CountedBoundary, gapUpTo } from "./periodicCounters.ts";
 import { pieceOf } from "./piece.ts";
 import type { CatchUpContent, Reading } from "./reading.ts";
 import { hasOnlyRisen, toOldMeterBase } from "./swap.ts";
+import type { GeneratorBaseline } from "./uncountedEnergy.ts";
 
 /** A catch-up reading to sign, for the intervals up to and including `interval`. */
 export type CatchUpToSign = { readonly interval: IntervalIndex; readonly content: CatchUpContent };
@@ -85,6 +86,30 @@ export function catchUpOf(gap: Gap, member: RosterMember, terms: CatchUpTerms): 
   // Without one of the other meters, the home's position would be wrong.
   if (meters.length < member.meters.length) return [];
   return [{ interval: gap.to, content: { kind: "spanning", from: gap.from, meters } }];
+}
+
+/**
+ * Removes the advance of a generator that has started a baseline within the gap, because its two registers belong to
+ * different counts. Without a grid meter, a reset ends such a gap if the register has risen.
+ *
+ * @param baselines each meter's newest baseline
+ */
+export function withoutBaselineJumps(
+  { interval, content }: CatchUpToSign,
+  member: RosterMember,
+  baselines: readonly (GeneratorBaseline | undefined)[] = [],
+): CatchUpToSign {
+  if (!member.meters.some(({ role }) => role === "grid")) return { interval, content };
+
+  const meters = content.meters.map((stated) => {
+    const baseline = baselines[stated.meter];
+    if (baseline === undefined || baseline.until <= content.from) return stated;
+
+    // The reading that ends at a baseline also starts there, so the gap before it ends at the new register too.
+    const isWithin = baseline.until <= interval + 1 || Number(stated.end[0]) === baseline.newWh;
+    return isWithin ? { ...stated, start: stated.end } : stated;
+  });
+  return { interval, content: { ...content, meters } };
 }
 
 function covers(reading: Reading, member: RosterMember, gap: Gap): boolean {

@@ -98,8 +98,8 @@ export async function swapMeter(
     throw error;
   });
   const gap = doneIn === null ? undefined : gapAround(coverage, doneIn, doneIn);
-  if (gap !== undefined) await metering.forgetLoss(meter, gap);
-  if (placed.lostWh !== undefined) await metering.correctLoss(meter, placed.lostWh);
+  if (gap !== undefined) await metering.forgetLoss(meter, gap, request.newSerial);
+  if (placed.lostWh !== undefined) await metering.correctLoss(meter, placed.lostWh, request.newSerial);
   return accept(signed);
 }
 

@@ -16,7 +16,7 @@ import { intervalAt } from "../../core/metering/interval.ts";
 import { firstToSplit, lateOrder } from "../../core/metering/lateOrder.ts";
 import { catchUpAcrossReset, gapsBeforeResets } from "../../core/metering/lateSwap.ts";
 import { openingReading, withCurrentEnd } from "../../core/metering/openingReading.ts";
-import { pendingCatchUps } from "../../core/metering/pendingCatchUps.ts";
+import { pendingCatchUps, withoutBaselineJumps } from "../../core/metering/pendingCatchUps.ts";
 import type { Stated } from "../../core/metering/piece.ts";
 import type { Reading, SignedReading } from "../../core/metering/reading.ts";
 import { intervalIndex } from "../../core/units.ts";
@@ -179,9 +179,13 @@ export class LateReadings {
       ...plan.coverage,
       gaps: plan.coverage.gaps.filter((gap) => !terms.awaitingSwap.includes(gap)),
     };
-    const stated = [
+    const metering = meteringOf?.(id);
+    const catchUps = [
       ...order.catchUps,
-      ...pendingCatchUps(member, coverage, waiting, terms.catchUp, meteringOf?.(id)?.countedBoundaries()),
+      ...pendingCatchUps(member, coverage, waiting, terms.catchUp, metering?.countedBoundaries()),
+    ];
+    const stated = [
+      ...catchUps.map((one) => withoutBaselineJumps(one, member, metering?.counterHistory().baselines)),
       ...this.#acrossResets(member, state, coverage, waiting),
       ...this.#opening(member, state, terms.awaitingSwap),
     ];

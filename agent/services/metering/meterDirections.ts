@@ -9,7 +9,9 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import { areOfOneDevice, isSameSerial } from "../../core/metering/sameSerial.ts";
 import { NO_FLOWS } from "../../core/metering/uncountedEnergy.ts";
+import { DAY_MS } from "../../core/units.ts";
 import {
+  type ExchangedTime,
   MAX_LOSSES,
   type MeterDirection,
   type MeterRecord,
@@ -45,12 +47,24 @@ export class MeterDirections {
     this.#stored = { directions, exchanged };
   }
 
-  /** Returns the times of the corrected directions. */
-  mismatches(): readonly CounterMismatch[] {
+  /** Returns the times of the corrected directions that are due to be reported. */
+  mismatches(nowMs: number): readonly CounterMismatch[] {
+    const due = this.#stored.exchanged.flatMap(({ dueAtMs = 0, ...one }) => (dueAtMs <= nowMs ? one : []));
+
     // Only a grid meter has both counters on the ledger. Any other has left the energy of that time uncounted.
-    return this.#stored.exchanged.map((one) =>
-      one.role === "grid" ? one : { ...one, cause: { kind: "scale", factor: 0 } },
+    return due.map((one) => (one.role === "grid" ? one : { ...one, cause: { kind: "scale", factor: 0 } }));
+  }
+
+  /** Removes the time that ended at a meter's reset, if a swap shows that another device was read from then on. */
+  forget(reset: Pick<CounterMismatch, "point" | "meter" | "untilMs">, newSerial: string): void {
+    const exchanged = this.#stored.exchanged.filter(
+      ({ point, meter, untilMs, serial }) =>
+        point !== reset.point ||
+        meter !== reset.meter ||
+        untilMs !== reset.untilMs ||
+        areOfOneDevice(serial, newSerial),
     );
+    this.#stored = { ...this.#stored, exchanged };
   }
 
   /** Returns true if a meter is recorded with the other direction. A reported swap gives it another serial number. */
@@ -123,7 +137,7 @@ export function exchangedTime(
   now: MeterDirection,
   others: readonly CounterMismatch[],
   intervalMs: number,
-): CounterMismatch | null {
+): ExchangedTime | null {
   const { point, meter, role, serial } = before;
   if (!areOfOneDevice(serial, now.serial)) return null;
 
@@ -137,5 +151,8 @@ export function exchangedTime(
   // The bill takes the energy from the ledger.
   const times = { sinceMs: from * intervalMs, untilMs: now.since * intervalMs };
   const energies = { counted: NO_FLOWS, implied: NO_FLOWS };
-  return { point, meter, role, serial, cause: { kind: "exchanged" }, ...times, ...energies };
+
+  // A reported period stays, so an installer first gets time to report that the meter was replaced.
+  const dueAtMs = isSameSerial(serial, now.serial) ? times.untilMs + DAY_MS : 0;
+  return { point, meter, role, serial, cause: { kind: "exchanged" }, ...times, ...energies, dueAtMs };
 }

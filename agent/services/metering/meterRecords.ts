@@ -183,22 +183,33 @@ export class MeterRecords {
   }
 
   /** Removes the loss of a meter's reset at a boundary, because a reported swap settles its energy. */
-  forgetLoss(meters: readonly MeteredMeter[], meter: number, boundary: number): Promise<void> {
+  forgetLoss(
+    meters: readonly MeteredMeter[],
+    meter: number,
+    boundary: number,
+    newSerial: string,
+  ): Promise<void> {
     const resetAtMs = boundary * this.#modules.context.genesis.intervalMs;
     const point = meters[meter]?.point ?? null;
     this.#losses = this.#losses.filter(
       (loss) => loss.point !== point || loss.meter !== meter || loss.untilMs !== resetAtMs,
     );
+    this.#directions.forget({ point, meter, untilMs: resetAtMs }, newSerial);
     return this.#writeChange();
   }
 
   /** Replaces the estimated loss at a generator's newest baseline with the energy that a reported swap shows. */
-  async correctLoss(meters: readonly MeteredMeter[], meter: number, exportWh: number): Promise<void> {
+  async correctLoss(
+    meters: readonly MeteredMeter[],
+    meter: number,
+    exportWh: number,
+    newSerial: string,
+  ): Promise<void> {
     const record = this.#records.get(keyOf(meters[meter]?.point ?? null, meter));
     if (record?.baseline === undefined || !decidesPosition(record.role, meters)) return;
 
     const { since, until } = record.baseline;
-    void this.forgetLoss(meters, meter, until);
+    void this.forgetLoss(meters, meter, until, newSerial);
     this.#addLoss(record, { since, energy: { importWh: 0, exportWh } }, until);
     await this.#writeChange();
   }
@@ -226,7 +237,7 @@ export class MeterRecords {
   }
 
   /** Returns the losses, the excesses and the times of corrected directions, followed by the counters that stand still. */
-  mismatches(): readonly CounterMismatch[] {
+  mismatches(nowMs: number = this.#modules.clock.nowMs()): readonly CounterMismatch[] {
     const standing = [...this.#records.values()].flatMap((record) => {
       const missed = standstillOf(record.observed, record.role);
       return missed === null ? [] : this.#mismatchOf(record, missed, null);
@@ -235,7 +246,7 @@ export class MeterRecords {
     return [
       ...losses.filter(({ implied }) => implied.importWh + implied.exportWh >= LEAST_LOSS_WH),
       ...this.#excesses,
-      ...this.#directions.mismatches(),
+      ...this.#directions.mismatches(nowMs),
       ...standing,
     ];
   }

@@ -164,15 +164,15 @@ export class MeteringService {
   }
 
   /** Removes the loss of the reset that a swap explains, if the registers from which it is settled are known. */
-  async forgetLoss(meter: number, { from, to }: Gap): Promise<void> {
+  async forgetLoss(meter: number, { from, to }: Gap, newSerial: string): Promise<void> {
     const { meters, meterRecords } = this.#modules;
     const reset = this.#resets.findLast(({ boundary }) => from < boundary && boundary <= to + 2);
-    if (reset !== undefined) await meterRecords?.forgetLoss(meters, meter, reset.boundary);
+    if (reset !== undefined) await meterRecords?.forgetLoss(meters, meter, reset.boundary, newSerial);
   }
 
   /** Records the energy that a generator's swap, which was reported late, leaves unsettled. */
-  async correctLoss(meter: number, lostWh: number): Promise<void> {
-    await this.#modules.meterRecords?.correctLoss(this.#modules.meters, meter, lostWh);
+  async correctLoss(meter: number, lostWh: number, newSerial: string): Promise<void> {
+    await this.#modules.meterRecords?.correctLoss(this.#modules.meters, meter, lostWh, newSerial);
   }
 
   /** Records a swap that is not yet in a block, including one from an earlier run. */

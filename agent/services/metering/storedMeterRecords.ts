@@ -42,6 +42,9 @@ export type MeterDirection = Pick<CounterMismatch, "point" | "meter" | "role" | 
   readonly isFirst?: boolean;
 };
 
+/** The time of a direction that was corrected. With `dueAtMs`, it is not reported before then. */
+export type ExchangedTime = CounterMismatch & { readonly dueAtMs?: number };
+
 /** The contents of the file. */
 export type StoredRecords = {
   readonly meters: readonly MeterRecord[];
@@ -49,8 +52,7 @@ export type StoredRecords = {
   /** These are stored apart, because release 0.5.0 would take a loss of this kind for damage. */
   readonly excesses?: readonly CounterMismatch[];
   readonly directions?: readonly MeterDirection[];
-  /** The times of the directions that were corrected. */
-  readonly exchanged?: readonly CounterMismatch[];
+  readonly exchanged?: readonly ExchangedTime[];
   readonly dropped?: readonly DroppedGap[];
   readonly withdrawals?: readonly Withdrawal[];
 };
@@ -99,6 +101,7 @@ const amountsOf = (kind: string) =>
       cause: object({ kind: oneOf(kind) }),
       sinceMs: isWhole,
       untilMs: isWhole,
+      dueAtMs: optional(isWhole),
     }),
     MAX_LOSSES,
   );

@@ -28,7 +28,7 @@ import type { GenesisBody } from "../../../agent/core/membership/genesis.ts";
 import { FUELS, type Fuel, type MeterRole } from "../../../agent/core/membership/meterRoles.ts";
 import type { RosterMember } from "../../../agent/core/membership/roster.ts";
 import { catchUpAcrossReset, gapsBeforeResets } from "../../../agent/core/metering/lateSwap.ts";
-import { pendingCatchUps } from "../../../agent/core/metering/pendingCatchUps.ts";
+import { pendingCatchUps, withoutBaselineJumps } from "../../../agent/core/metering/pendingCatchUps.ts";
 import { round, unixMs, watts, wh } from "../../../agent/core/units.ts";
 import type { Clock } from "../../../agent/ports/clock.ts";
 import type { Meter } from "../../../agent/ports/meter.ts";
@@ -401,7 +401,9 @@ export class MeteredStreet {
       catchUpAcrossReset(gap, run.metering.counterHistory().resets, member, limits),
     );
     for (const span of [
-      ...pendingCatchUps(member, coverage, waiting, terms, run.metering.countedBoundaries()),
+      ...pendingCatchUps(member, coverage, waiting, terms, run.metering.countedBoundaries()).map((one) =>
+        withoutBaselineJumps(one, member, run.metering.counterHistory().baselines),
+      ),
       ...acrossResets,
     ])
       await run.readings.sign({ ...span, time: "synchronised" });

@@ -14,7 +14,12 @@ async function excessesOf(role, samples, isSolar = false) {
   const written = [null];
   const meters = [{ role }];
   const meterRecordStore = { load: async () => written.at(-1), keep: async (bytes) => written.push(bytes) };
-  const modules = { meters, meterRecordStore, context: { genesis: TERMS }, clock: { monotonicMs: () => 0 } };
+  const modules = {
+    meters,
+    meterRecordStore,
+    context: { genesis: TERMS },
+    clock: { nowMs: () => 0, monotonicMs: () => 0 },
+  };
   let records = null;
   const restart = async () => {
     await records?.stop();

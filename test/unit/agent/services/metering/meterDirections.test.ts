@@ -4,10 +4,12 @@ import * as assert from "uvu/assert";
 import { causeOf } from "../../../../../agent/app/accounts/doubts/miscountedEnergy.ts";
 import { encodeBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
 import { periodsToReport } from "../../../../../agent/core/metering/mismatchPeriods.ts";
+import { DAY_MS } from "../../../../../agent/core/units.ts";
 import { openBaselines } from "../../../../../agent/services/metering/baselines.ts";
 import { enrolledSince } from "../../../../../agent/services/metering/enrolledSince.ts";
 import { exchangedTime } from "../../../../../agent/services/metering/meterDirections.ts";
 import { QUARTER_MS } from "../../../../support/base/quarterMs.ts";
+import { HourlyMeter } from "../../../../support/fakes/hourlyMeter.ts";
 import { FIRST_INTERVAL } from "../../../../support/ledger/chainBuilder.ts";
 import { RecordedHome } from "../../../../support/streets/recordedHome.ts";
 
@@ -37,9 +39,13 @@ async function invert(home: RecordedHome, newSerial?: string): Promise<void> {
 }
 
 /** Returns the intervals of each period that is reported with a cause, counted from the street's first. */
-function reported({ records, street }: RecordedHome, wanted = "exchanged"): readonly (readonly number[])[] {
+function reported(
+  { records, street }: RecordedHome,
+  wanted = "exchanged",
+  laterMs = DAY_MS,
+): readonly (readonly number[])[] {
   const time = { nowMs: street.gatewayClock().nowMs(), intervalMs: QUARTER_MS };
-  return periodsToReport(records.mismatches(), [], time)
+  return periodsToReport(records.mismatches(time.nowMs + laterMs), [], time)
     .filter((period) => causeOf(period) === wanted)
     .map(({ from, to }) => [from - FIRST_INTERVAL, (to ?? Infinity) - FIRST_INTERVAL]);
 }
@@ -177,7 +183,7 @@ test("the time before a replacement with the same device is reported, and is no 
   await invert(home, `${home.street.home("a").member.meters[0]!.serial}#2`);
   await home.pass(4, [[500, 0]]);
 
-  assert.equal([reported(home), home.faults()], [[[0, 9]], []]);
+  assert.equal([reported(home, "exchanged", 0), home.faults()], [[[0, 9]], []]);
 });
 
 test("a new meter with another direction leaves the old meter's time unreported", async () => {
@@ -190,6 +196,76 @@ test("a new meter with another direction leaves the old meter's time unreported"
   await invert(home, "another#2");
   await home.pass(2, [[0, 500]]);
   assert.equal(reported(home), [[9, 13]]);
+});
+
+for (const [role, cause] of [
+  ["grid", "exchanged"],
+  ["consumption", "uncounted"],
+] as const)
+  for (const isSameDevice of [false, true])
+    test(`a late swap of a ${role} meter to ${isSameDevice ? "the same device keeps" : "another device removes"} the time before an edit`, async () => {
+      const home = await RecordedHome.start([role], { registers: [1_000_000, 0] });
+      await home.pass(40, [[500, 0]], 2_000);
+      const oldEnd = [...home.meter.registers];
+
+      Object.assign(home.meter, { invert: true, registers: [12, 12] });
+      await home.restart("stop");
+      await home.pass(4, [500], 2_000);
+      assert.equal(reported(home, cause, 0), []);
+
+      const serial = isSameDevice ? `${home.street.home("a").member.meters[0]!.serial}#2` : "another";
+      assert.is(await home.street.tellSwap("a", 0, oldEnd, [12, 12], serial), "accept");
+      await home.pass(10, [500], 2_000);
+
+      assert.equal([home.settled(), reported(home, cause)], [[0, 54 * 500], isSameDevice ? [[0, 42]] : []]);
+    });
+
+test("the time before an edit is reported after a day, also across a restart", async () => {
+  const home = await reversedHome();
+  await invert(home);
+  await home.pass(97, [[500, 0]]);
+  await home.restart("power cut");
+  assert.equal(reported(home, "exchanged", 0), []);
+
+  await home.pass(1, [[500, 0]]);
+  assert.equal(reported(home, "exchanged", 0), [[0, 10]]);
+});
+
+// The baseline starts at the third boundary. The generation counts from the first reading that starts after it.
+for (const [missed, intervals] of [
+  [1, 17],
+  [2, 17],
+  [3, 16],
+] as const)
+  test(`a generator's other counter is no energy if the grid meter misses boundary ${missed} after the edit`, async () => {
+    const home = await RecordedHome.start(["generation", "grid"], { registers: [1_016_000, 1_000_000] });
+    await home.pass(8, [[500, 0], 100], 2_000);
+
+    const settled = await settledAfterEdit(home, async () => {
+      for (let boundary = 1; boundary <= 20; boundary++) {
+        home.street.meter("a", 1).isSilent = boundary === missed;
+        await home.pass(1, [[0, 500], 100], -2_000);
+      }
+    });
+
+    assert.equal(settled, [intervals * 500, intervals * 500 + 20 * 100]);
+  });
+
+test("a generator's other counter is no energy beside a grid meter that sends its counters once an hour", async () => {
+  const home = await RecordedHome.start(["generation", "grid"], { registers: [1_003_000, 1_000_000] });
+  const clock = home.street.gatewayClock();
+  const { meter } = new HourlyMeter(clock, "aidon", () => 3_600, "");
+  home.street.meter("a", 1).driver = { ...meter, meterSerial: async () => null };
+  await home.restart("stop");
+  await home.pass(8, [[500, 0]], 2_000);
+  while (clock.nowMs() % (4 * QUARTER_MS) > QUARTER_MS) await home.pass(1, [[500, 0]], 2_000);
+  await home.pass(1);
+
+  await invert(home);
+  await home.pass(20, [[0, 500]], -2_000);
+
+  // Five hours have ended since the edit. The first contains the baseline, and has no generation.
+  assert.is(home.settled()[0], 4 * 4 * 500);
 });
 
 /** Restarts the gateway without its records, as after a restore, and lets it read the meter. */
