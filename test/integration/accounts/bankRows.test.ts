@@ -101,7 +101,7 @@ test("a row counts once if its payments are listed or typed", () =>
 
 for (const day of ["2026-11-05", "2026-11-19", "2027-01-05"])
   test(`a payment in cash on ${day} does not hide another member's equal transfer`, () =>
-    withAccounts(async ({ statement, type, books, json, balances, findings }) => {
+    withAccounts(async ({ statement, type, books, refused, json, balances, findings }) => {
       await statement("2026-11-05,50.00,,Danke", "2027-01-08,5.00,,Strom 0002");
       await type("1", "50.00", day);
       const { rows, withoutRow } = await json("rows");
@@ -119,6 +119,7 @@ for (const day of ["2026-11-05", "2026-11-19", "2027-01-05"])
         withoutRow.map(({ account }) => account),
         ["0001"],
       );
+      assert.match(await refused("assign unassigned --none"), "equals a payment of account 0001");
       assert.equal(await findings(), ["unassigned-rows 5000"]);
 
       await books("assign 2026-11-05.1 2 --yes");

@@ -189,6 +189,16 @@ function toNobody(state: RowState): Change {
 function allToNobody({ rows }: RowStates): Change {
   const before = rows.flatMap(({ unassigned }) => unassigned);
   if (before.length === 0) throw refused(msg`no row is unassigned`);
+
+  // If a typed payment is that row's money, the journal would count it twice.
+  for (const { date, parts, unassigned } of rows) {
+    const [payment] = parts.flatMap(({ row, payments }) => (unassigned.includes(row) ? payments : []));
+    if (payment !== undefined)
+      throw refused(
+        msg`a row of ${date} equals a payment of account ${payment.account}; assign that row first`,
+      );
+  }
+
   const after = before.map((row): BankRow => ({ ...row, account: null, isAssigned: true, isOther: true }));
   return { before, after, reversed: [], booked: [] };
 }

@@ -13,6 +13,8 @@ type Start = { readonly parties: readonly Party[]; readonly firstNumber: number 
 export class Audit {
   /** The payments that the treasurer has imported. */
   readonly imported = new Set<Payment>();
+  /** The transfers that the treasurer has typed before importing them. */
+  readonly typed = new Set<Payment>();
   /** The imported payments that are recorded for another party, until the treasurer moves them. */
   readonly misassigned = new Map<Payment, Party>();
   /** The typed payments that never happened, until the treasurer reverses them. */

@@ -31,6 +31,15 @@ export async function checkOpenItems(world: World): Promise<ReadonlyMap<string, 
   return balances;
 }
 
+/** A row that names no account stays unassigned although its payment was typed. */
+async function assignTyped(world: World): Promise<void> {
+  const view = (await command(world, ["books", "rows", "--json"]))?.json() as BankRowsView | undefined;
+  for (const { date, cents, party } of world.audit.typed) {
+    const row = view?.rows.find((one) => one.date === date && one.cents === cents);
+    if (row) await command(world, ["books", "assign", row.id, party.account, ...signing(world)]);
+  }
+}
+
 /** Only the bank's monthly fees belong to no account. */
 async function dismissFees(world: World): Promise<void> {
   const view = (await command(world, ["books", "rows", "--json"]))?.json() as BankRowsView | undefined;
@@ -46,6 +55,7 @@ async function dismissFees(world: World): Promise<void> {
 /** Has edso review its books, and hledger check and add up their journal. */
 export async function checkBooks(world: World): Promise<void> {
   const { bank, report } = world;
+  await assignTyped(world);
   await dismissFees(world);
   const review = await attempt(world, ["books", "review", "--json"]);
   if (review.exit !== 0 || (review.json().findings as unknown[]).length > 0)

@@ -98,6 +98,7 @@ async function typeTruePayment(world: World): Promise<void> {
   if (payment === undefined) return;
   await typePayment(world, payment);
   audit.imported.add(payment);
+  audit.typed.add(payment);
   world.onEvent("typed transfer", payment.date);
 }
 
