@@ -31,7 +31,8 @@ import type { RecordFiles } from "../../ports/records.ts";
 import type { Signer } from "../../ports/signer.ts";
 import { ArchiveRepair } from "./archiveRepair.ts";
 import { storedBackupCode } from "./backupCodeFile.ts";
-import { type CopySource, packBlocks } from "./copyBlocks.ts";
+import { packBlocks } from "./copyBlocks.ts";
+import type { CopyContents } from "./copyContents.ts";
 import { BACKUP_PURPOSE, type CopyLabel, copyKeyOf, openSecret, sealSecret, sealWith } from "./copyKey.ts";
 import { encodeManifest, MANIFEST_NAME, readManifest } from "./copyManifest.ts";
 import { COPY_PACKING } from "./copyPacking.ts";
@@ -47,15 +48,6 @@ export type CopierModules = {
   readonly nowMs: () => number;
   /** The gateway's own ledger, from which the order of a copy follows. */
   readonly position: () => { readonly epoch: number; readonly height: number };
-};
-
-export type CopyContents = {
-  readonly label: CopyLabel;
-  readonly sources: readonly CopySource[];
-  /** The newest block of the ledger segments among the sources. */
-  readonly height?: number;
-  /** Is called once the sources have been read, and throws if they do not belong together. */
-  readonly check?: () => Promise<void>;
 };
 
 /** Lists what to copy. It may throw to keep the folder's copy. */

@@ -7,9 +7,9 @@ import type { Config } from "../../config/settings/schema.ts";
 import { MISMATCH_REPORTS_FILE } from "../../config/stored/mismatchReportsFile.ts";
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { hashOf } from "../../core/hash.ts";
-import type { CopyContents } from "./backupCopier.ts";
 import { encodeContents, gatherFiles, readContents } from "./contents.ts";
 import type { CopySource } from "./copyBlocks.ts";
+import type { CopyLabel } from "./copyKey.ts";
 import { accountsPaths, folderPaths, unlessGone } from "./fullContents.ts";
 import { newestEntries, refuseIfChanged } from "./makeBackup.ts";
 
@@ -17,6 +17,15 @@ import { newestEntries, refuseIfChanged } from "./makeBackup.ts";
 export const ARCHIVE_FOLDERS = ["statements", "differences", "accounts/sheets"];
 /** The segments of a ledger's export are the files of this folder of a copy, in the order of their names. */
 export const LEDGER_SEGMENTS = "ledger/";
+
+export type CopyContents = {
+  readonly label: CopyLabel;
+  readonly sources: readonly CopySource[];
+  /** The newest block of the ledger segments among the sources. */
+  readonly height?: number;
+  /** Is called once the sources have been read, and throws if they do not belong together. */
+  readonly check?: () => Promise<void>;
+};
 
 export type CopiedGateway = {
   readonly configFile: string;

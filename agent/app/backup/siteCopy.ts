@@ -7,9 +7,8 @@
 import { height } from "../../core/units.ts";
 import { exportBytes } from "../ledger/exportBytes.ts";
 import type { OpenLedger, StateSource } from "../ledger/source.ts";
-import type { CopyContents } from "./backupCopier.ts";
 import type { CopySource } from "./copyBlocks.ts";
-import { type CopiedGateway, gatherCopy, LEDGER_SEGMENTS } from "./copyContents.ts";
+import { type CopiedGateway, type CopyContents, gatherCopy, LEDGER_SEGMENTS } from "./copyContents.ts";
 import { AFTER_LEDGER, BEFORE_LEDGER } from "./fullContents.ts";
 
 /** A segment is read again only if it has changed, so a copy reads at most this many blocks that it already has. */

@@ -17,7 +17,7 @@ export const deBank = {
   "the amounts need more than the row's {0}": "die Beträge übersteigen die {0} des Umsatzes",
   "no row is unassigned": "alle Umsätze sind zugeordnet",
   "a row of {0} equals a payment of account {1}; assign that row first":
-    "ein Umsatz vom {0} entspricht einer Zahlung des Kontos {1}; ordnen Sie diesen Umsatz zuerst zu",
+    "ein Umsatz vom {0:day} entspricht einer Zahlung des Kontos {1}; ordnen Sie diesen Umsatz zuerst zu",
   "there is no bank row {0}": "es gibt keinen Bankumsatz {0}",
   "the bank rows have changed; open their list again": "die Bankumsätze haben sich geändert; öffnen Sie ihre Liste erneut",
   "there is no payment {0} without a row": "es gibt keine Zahlung {0} ohne Bankumsatz",
