@@ -35,3 +35,19 @@ export function ownValuesAfter(
   const known = [...all].flatMap((other) => other.own ?? other.evidence.last ?? []);
   return known.some((values) => BETTER * distanceWh(values) < distanceWh(own)) ? own : undefined;
 }
+
+/**
+ * Returns the places that show each other's meters. A meter that was reset can seem to continue a small counter, but it
+ * has not reached the own values of another place that has moved.
+ */
+export function misplacedAmong<Place extends MeterPlace>(all: readonly Place[]): readonly Place[] {
+  const sumWh = (values: PowerSample | null | undefined) => totalWh(flowsOf((one) => values?.[one] ?? 0));
+  const moved = all.filter(({ own }) => own !== undefined);
+  const continuing = moved.filter((place) => {
+    // A place keeps its own values as the last ones for as long as the readings doubt the new ones.
+    const lastWh = sumWh(place.evidence.last);
+    const isDoubted = Math.abs(lastWh - sumWh(place.own)) < SAME_METER_WH;
+    return isDoubted || moved.some((other) => other !== place && lastWh >= sumWh(other.own));
+  });
+  return continuing.length > 1 ? continuing : [];
+}

@@ -16,7 +16,7 @@ import {
 import { type CounterMismatch, isAmount, unknownAmount } from "../../core/metering/counterMismatch.ts";
 import { COUNTERS, flowsOf, type PowerSample } from "../../core/metering/counterSpan.ts";
 import type { SampledPower } from "../../core/metering/intervalContent.ts";
-import { ownValuesAfter } from "../../core/metering/misplacedMeter.ts";
+import { misplacedAmong, ownValuesAfter } from "../../core/metering/misplacedMeter.ts";
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import type { BalanceTerms } from "../../core/metering/spanComparison.ts";
 import { decidesPosition, joinedLosses } from "../../core/metering/uncountedEnergy.ts";
@@ -130,12 +130,9 @@ export class CounterChecks {
       .sort((one, other) => one.sinceMs - other.sinceMs);
   }
 
-  /** Returns the meters that have continued from each other's counters. One alone may just have been reset. */
+  /** Returns the meters that have continued from each other's counters. */
   misplaced(): readonly CounterMismatch[] {
-    const moved = [...this.#checked.values()].flatMap((one) =>
-      one.own ? unknownAmount(one, one.own.atMs) : [],
-    );
-    return moved.length > 1 ? moved : [];
+    return misplacedAmong([...this.#checked.values()]).map((one) => unknownAmount(one, one.own?.atMs ?? 0));
   }
 
   /** Returns what a meter's samples have shown, if it has had any in this run. */
