@@ -99,6 +99,13 @@ test("a row counts once if its payments are listed or typed", () =>
     assert.equal(await findings(), []);
   }));
 
+test("two payments in cash do not hide a transfer that is their sum", () =>
+  withAccounts(async ({ statement, type, findings }) => {
+    await statement("2026-11-05,50.00,,Danke", "2027-01-08,5.00,,Strom 0002");
+    for (const account of ["1", "2"]) await type(account, "25.00", "2026-11-19");
+    assert.equal(await findings(), ["unassigned-rows 5000"]);
+  }));
+
 for (const day of ["2026-11-05", "2026-11-19", "2027-01-05"])
   test(`a payment in cash on ${day} does not hide another member's equal transfer`, () =>
     withAccounts(async ({ statement, type, books, refused, json, balances, findings }) => {

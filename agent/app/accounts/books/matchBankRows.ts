@@ -119,7 +119,8 @@ function matchSums(
   }
 }
 
-function dayOf({ account, date }: Movement | BankRow): string {
+/** Returns a key of the account and the day. */
+export function dayOf({ account, date }: Movement | BankRow): string {
   return `${account} ${date}`;
 }
 

@@ -7,7 +7,7 @@
 import { groupsOf } from "../../../base/groupsOf.ts";
 import { type BankRow, isOfBank } from "../../../config/stored/bankRowsFiles.ts";
 import { centsIn } from "../document/billDocument.ts";
-import { belongsToNobody, matchBankRows, wasRecordedFor } from "./matchBankRows.ts";
+import { belongsToNobody, dayOf, matchBankRows, wasRecordedFor } from "./matchBankRows.ts";
 import { isMoney, type Movement, withoutReversed } from "./movement.ts";
 import type { Terms } from "./postings.ts";
 import type { History } from "./readHistory.ts";
@@ -41,10 +41,12 @@ export function rowStates({ accounts, bankRows, statements }: History, terms: Te
   const paymentsOf = new Map<BankRow, Movement[]>();
   for (const [payment, row] of matched) paymentsOf.set(row, [...(paymentsOf.get(row) ?? []), payment]);
 
-  // Anybody may have paid an equal amount, so one payment does not explain a row that names no account.
+  // Anybody may have paid an equal amount, so only a list of several payments explains a row that names no account.
+  const listed = new Set(bankRows.filter(({ source }) => source === "list").map(dayOf));
+  const isList = (all: readonly Movement[]) => all.length > 1 && all.every((one) => listed.has(dayOf(one)));
   const explained = new Map(
     [...paymentsOf].filter(
-      ([row, all]) => row.account !== null || all.length > 1 || all.some((one) => wasRecordedFor(one, row)),
+      ([row, all]) => row.account !== null || isList(all) || all.some((one) => wasRecordedFor(one, row)),
     ),
   );
   const withRow = new Set([...explained.values()].flat());
