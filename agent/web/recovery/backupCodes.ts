@@ -23,6 +23,8 @@ export class BackupCodes {
   readonly #parts: PageParts;
   #drawn: string | null = null;
   #isDrawnUnasked = false;
+  /** The stored code if it was shown only because it could not be replaced yet. An installer may know it. */
+  #provisional: string | null = null;
   #waiting: NodeJS.Timeout | undefined;
 
   constructor(parts: PageParts) {
@@ -37,8 +39,8 @@ export class BackupCodes {
     if (valid !== null) return valid;
 
     const stored = storedBackupCode(dataDirectory);
-    if (stored !== null && (await this.#mayLackCopiedFiles())) return stored;
-    return this.#draw({ isUnasked: stored !== null });
+    this.#provisional = stored !== null && (await this.#mayLackCopiedFiles()) ? stored : null;
+    return this.#provisional ?? this.#draw({ isUnasked: stored !== null });
   }
 
   forFile(): string {
@@ -61,7 +63,7 @@ export class BackupCodes {
 
       await useBackupCode({ files, audit }, code);
       if (code === this.#drawn) this.#hold(null, false);
-      if (isKept) await noteBackupCodeKept(files, code);
+      if (isKept && code !== this.#provisional) await noteBackupCodeKept(files, code);
     });
   }
 

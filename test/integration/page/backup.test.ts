@@ -224,7 +224,7 @@ test("a gateway that was restored from a downloaded file keeps its code until a 
     const ownCopy = async () => copies ?? Promise.reject(new Error("no agent"));
     const recovery = { ...recoveryIn(directory), agent: () => ({ ownCopy }) } as never;
     await withGatewayPage(directory, { recovery }, async ({ url }) => {
-      const { browser, post } = await installerAt(url);
+      const { browser, post, showCode } = await installerAt(url);
       const code = await new OwnerFiles(directory, randomBytes).newCode();
       await browser.send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
       const keepsCode = async (state: string | null, holders: readonly object[] = []) => {
@@ -235,6 +235,9 @@ test("a gateway that was restored from a downloaded file keeps its code until a 
 
       await noteCopyContinued(directory, { madeAtMs: 1 });
       assert.equal([await keepsCode(null), await keepsCode("waiting")], [true, true]);
+
+      // Confirming that code does not make it the household's own.
+      assert.is(await showCode(stored, true), undefined);
       assert.equal([await keepsCode("waiting", [{}]), await keepsCode("alone")], [false, false]);
     });
   }));
