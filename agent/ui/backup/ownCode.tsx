@@ -15,10 +15,13 @@ export function OwnCode({ view }: { readonly view: RecoveryView }): VNode {
   const [isNewCode, setNewCode] = useState(false);
   const start = owner.value.needsBackupCode ? null : view.codeStart;
   const show = (password = "") => showBackupCode(password, isNewCode);
+
+  // The code stays unconfirmed while a neighbour has a newer backup, and only a new code discards that backup.
+  const canReplace = start !== null || view.copies?.state === "newer";
   return (
     <PasswordForm id="code-password" view={view} submitText={t.show} onSubmit={show}>
       {start !== null && <p>{t.begins(start)}</p>}
-      {start !== null && <Checkbox label={t.replace} isChecked={isNewCode} onChange={setNewCode} />}
+      {canReplace && <Checkbox label={t.replace} isChecked={isNewCode} onChange={setNewCode} />}
     </PasswordForm>
   );
 }

@@ -40,7 +40,10 @@ export class BackupCodes {
 
     const stored = storedBackupCode(dataDirectory);
     this.#provisional = stored !== null && (await this.#mayLackCopiedFiles()) ? stored : null;
-    return this.#provisional ?? this.#draw({ isUnasked: stored !== null });
+    if (this.#provisional === null) return this.#draw({ isUnasked: stored !== null });
+
+    this.#hold(this.#provisional, true);
+    return this.#provisional;
   }
 
   forFile(): string {

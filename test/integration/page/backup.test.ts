@@ -203,7 +203,8 @@ test("the web UI does not exit while a household writes down a new code", () =>
       await (await installerAt(url)).browser.send(url, "owner/claim", claim, { isOpen: false });
     });
     const work = new Set();
-    const recovery = { agent: () => ({ ownCopy: async () => null }) };
+    let copies: object | null = null;
+    const recovery = { agent: () => ({ ownCopy: async () => copies }) };
     const codes = new BackupCodes({
       work,
       owner: { change: (act: () => unknown) => act() },
@@ -215,6 +216,11 @@ test("the web UI does not exit while a household writes down a new code", () =>
     assert.is(work.size, 1);
     await codes.shown(code.slice(0, 4), true, async () => {});
     assert.equal([work.size, storedBackupCode(directory)], [0, code]);
+
+    // The same holds for a stored code that cannot be replaced yet.
+    copies = { state: "newer" };
+    const stored = await newBackupCode(directory);
+    assert.equal([await codes.forSheet(false), work.size], [stored, 1]);
   }));
 
 test("a gateway that was restored from a downloaded file keeps its code until a neighbour holds its copy", () =>
