@@ -1,16 +1,24 @@
 /** Follows the dashboard's guide to passwords in Chromium, at phone size. */
-import { appendFile } from "node:fs/promises";
+import { appendFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
+import { createKeys } from "../../agent/adapters/signer/keyFiles.ts";
+import { validBackupCode } from "../../agent/app/access/ownBackupCode.ts";
+import { newBackupCode, storedBackupCode } from "../../agent/app/backup/backupCodeFile.ts";
+import { encode } from "../../agent/core/codec.ts";
+import { cborEnrolment } from "../../agent/core/membership/enrolment.ts";
+import { encodeGenesis } from "../../agent/core/membership/genesis.ts";
 import type { RemoteAccess } from "../../agent/ports/remoteAccess.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { eventually } from "../support/base/until.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
+import { enrolmentOf, MemoryStreet, secretKeyOf } from "../support/streets/memoryStreet.ts";
 import { Browser, ownerCommand, PASSWORD } from "../support/web/accessWorld.ts";
-import { householdIn, OWN_CODE, withPage } from "../support/web/pageWorld.ts";
+import { householdIn, OWN_CODE, recoveryIn, withPage } from "../support/web/pageWorld.ts";
+import { keysWith, withGatewayPage } from "../support/web/recoveryWorld.ts";
 
 const SECOND = "lantern meadow cobalt";
 const THIRD = "quince saddle orbit";
@@ -177,9 +185,9 @@ if (hasPrograms("the installer's access in the browser", "chromium"))
           await phone.press("Remove the installer’s access");
           await phone.sees("edso gets no more updates");
           assert.equal(await pageFlaws(phone), []);
-          const newBackupCode = phone.page.waitForRequest((one) => one.url().endsWith("/recovery/code"));
+          const codeRequest = phone.page.waitForRequest((one) => one.url().endsWith("/recovery/code"));
           await phone.does(["Your password", PASSWORD], "Remove the access");
-          await newBackupCode;
+          await codeRequest;
           await phone.sees("The gateway has no login and no update key.");
         },
       ).finally(() => browser.close());
@@ -221,6 +229,48 @@ if (hasPrograms("the question about the logins in the browser", "chromium"))
         await phone.does("Only while I have opened support", "Save my choice");
         await eventually("the backup code is requested", async () => steps.includes("backup code"));
         assert.equal(steps, ["closed", "backup code"]);
+      }).finally(() => browser.close());
+    }));
+
+if (hasPrograms("the backup code in the browser", "chromium"))
+  test("a household replaces a backup code that stays unconfirmed while a neighbour has a newer backup", () =>
+    withTemporaryDirectory(async (directory) => {
+      const { genesis } = new MemoryStreet({ gateways: 4 });
+      await createKeys(join(directory, "keys"), keysWith(secretKeyOf("dep1")));
+      await writeFile(join(directory, "enrolment.cbor"), encode(cborEnrolment(enrolmentOf("dep1"))));
+      await writeFile(join(directory, "genesis.cbor"), encodeGenesis(genesis));
+      const secrets = { code: await ownerCommand(directory, "code"), password: PASSWORD };
+
+      // The command has written settings without a meter, which the page Backup refuses.
+      const meters = [{ role: "consumption", definition: "eastron-sdm120", unitId: 1, serial: "101" }];
+      const config = { name: "dep1", dataDirectory: ".", lines: [{ port: "/dev/ttyAbsent", meters }] };
+      await writeFile(join(directory, "edso.yaml"), JSON.stringify(config));
+      const stored = await newBackupCode(directory);
+      const real = recoveryIn(directory);
+      const ownCopy = async () => ({ state: "newer", copy: null, holders: [] });
+      const recovery = { ...real, agent: () => ({ ...real.agent(), ownCopy }) } as never;
+      const codes = async () => [
+        storedBackupCode(directory),
+        await validBackupCode(householdIn(directory).files),
+      ];
+      const browser = await Chromium.start();
+      await withGatewayPage(directory, { recovery }, async ({ url }) => {
+        assert.is(await new Browser().send(url, "owner/claim", secrets, { isOpen: false }), null);
+        const phone = await browser.open(`${url}/#/backup`, PHONE);
+        await phone.does(["Password", PASSWORD], "Sign in");
+        await phone.sees(stored);
+        await phone.press("I have kept the code");
+        await phone.sees("Show the code");
+        assert.equal(await codes(), [stored, null]);
+        assert.ok(await phone.page.getByLabel("Replace the code").isVisible(), "the checkbox is offered");
+
+        await phone.page.locator("#code-password").fill(PASSWORD);
+        await phone.does("Replace the code", "Show the code");
+        const own = await phone.page.locator(".recovery code").innerText();
+        assert.is.not(own, stored);
+        await phone.press("I have kept the code");
+        await phone.waitsFor(`!document.body.innerText.includes("I have kept the code")`);
+        assert.equal(await codes(), [own, own]);
       }).finally(() => browser.close());
     }));
 

@@ -25,7 +25,14 @@ export async function useBackupCode({ files, audit }: OwnerAccess, code: string)
   if (earlier !== null) await audit({ action: "backup-code-created" });
 }
 
+/** Records that a code which cannot be replaced yet never becomes the household's own. */
+export function noteBackupCodeProvisional(files: OwnerFiles, code: string): Promise<void> {
+  return files.choose({ provisionalBackupCodeHash: keyHash(code) });
+}
+
 /** Records that the household has printed the code, or has written it down. */
-export function noteBackupCodeKept(files: OwnerFiles, code: string): Promise<void> {
-  return files.choose({ keptBackupCodeHash: keyHash(code) });
+export async function noteBackupCodeKept(files: OwnerFiles, code: string): Promise<void> {
+  const hash = keyHash(code);
+  if (hash !== (await files.choices()).provisionalBackupCodeHash)
+    await files.choose({ keptBackupCodeHash: hash });
 }

@@ -5,7 +5,12 @@
 
 import { randomBytes } from "node:crypto";
 import type { Audit } from "../../app/access/audit.ts";
-import { noteBackupCodeKept, useBackupCode, validBackupCode } from "../../app/access/ownBackupCode.ts";
+import {
+  noteBackupCodeKept,
+  noteBackupCodeProvisional,
+  useBackupCode,
+  validBackupCode,
+} from "../../app/access/ownBackupCode.ts";
 import { drawBackupCode, storedBackupCode } from "../../app/backup/backupCodeFile.ts";
 import { readCopyLineage } from "../../config/stored/copyLineageFile.ts";
 import { fromHex, toHex } from "../../core/bytes.ts";
@@ -23,8 +28,6 @@ export class BackupCodes {
   readonly #parts: PageParts;
   #drawn: string | null = null;
   #isDrawnUnasked = false;
-  /** The stored code if it was shown only because it could not be replaced yet. An installer may know it. */
-  #provisional: string | null = null;
   #waiting: NodeJS.Timeout | undefined;
 
   constructor(parts: PageParts) {
@@ -39,11 +42,12 @@ export class BackupCodes {
     if (valid !== null) return valid;
 
     const stored = storedBackupCode(dataDirectory);
-    this.#provisional = stored !== null && (await this.#mayLackCopiedFiles()) ? stored : null;
-    if (this.#provisional === null) return this.#draw({ isUnasked: stored !== null });
+    if (stored === null || !(await this.#mayLackCopiedFiles()))
+      return this.#draw({ isUnasked: stored !== null });
 
-    this.#hold(this.#provisional, true);
-    return this.#provisional;
+    // A disk that takes no writes must not keep the household from seeing its code.
+    await this.#parts.owner.change(() => noteBackupCodeProvisional(household.files, stored)).catch(() => {});
+    return stored;
   }
 
   forFile(): string {
@@ -66,7 +70,7 @@ export class BackupCodes {
 
       await useBackupCode({ files, audit }, code);
       if (code === this.#drawn) this.#hold(null, false);
-      if (isKept && code !== this.#provisional) await noteBackupCodeKept(files, code);
+      if (isKept) await noteBackupCodeKept(files, code);
     });
   }
 

@@ -8,6 +8,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { createKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { listAudit } from "../../../agent/app/access/audit.ts";
+import { validBackupCode } from "../../../agent/app/access/ownBackupCode.ts";
 import { newBackupCode, storedBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
 import { restoringPaths } from "../../../agent/app/backup/stagedRestore.ts";
 import { recoveryAdvice } from "../../../agent/app/doctor/recoveryAdvice.ts";
@@ -205,11 +206,12 @@ test("the web UI does not exit while a household writes down a new code", () =>
     const work = new Set();
     let copies: object | null = null;
     const recovery = { agent: () => ({ ownCopy: async () => copies }) };
-    const codes = new BackupCodes({
+    const parts = {
       work,
       owner: { change: (act: () => unknown) => act() },
       modules: { dataDirectory: directory, household: { files }, recovery },
-    } as never);
+    } as never;
+    const codes = new BackupCodes(parts);
 
     const code = await codes.forSheet(false);
     await codes.shown(code.slice(0, 4), false, async () => {});
@@ -217,10 +219,12 @@ test("the web UI does not exit while a household writes down a new code", () =>
     await codes.shown(code.slice(0, 4), true, async () => {});
     assert.equal([work.size, storedBackupCode(directory)], [0, code]);
 
-    // The same holds for a stored code that cannot be replaced yet.
+    // A stored code that cannot be replaced yet does not become the household's own, even after an exit.
     copies = { state: "newer" };
     const stored = await newBackupCode(directory);
-    assert.equal([await codes.forSheet(false), work.size], [stored, 1]);
+    assert.is(await codes.forSheet(false), stored);
+    await new BackupCodes(parts).shown(stored.slice(0, 4), true, async () => {});
+    assert.is(await validBackupCode(files), null);
   }));
 
 test("a gateway that was restored from a downloaded file keeps its code until a neighbour holds its copy", () =>

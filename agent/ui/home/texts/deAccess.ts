@@ -85,7 +85,7 @@ export const deAccess: typeof enAccess = {
       logins: "Niemand kann sich mehr anmelden, um das Gateway zu reparieren. Ein neuer Installateur braucht für den Zugang die SD-Karte. Bewahren Sie Ihren Wiederherstellungscode gut auf, denn ohne die Karte kann niemand mehr Ihr Passwort zurücksetzen.",
       updates: "edso erhält keine Updates mehr, auch keine Sicherheitsupdates, bis ein neuer Installateur einen Update-Schlüssel hinzufügt.",
       updatesKept: "Die Updates Ihres Installateurs laufen weiter. Ein Update könnte ihm den Zugang zurückgeben.",
-      stays: "Messung und Handel laufen weiter. Ihre API-Schlüssel und die übrigen aufgeführten Server bleiben. Sie erhalten einen neuen Sicherungscode. Hat Ihr Installateur eine frühere Sicherung und deren Code behalten, besitzt er weiterhin die Schlüssel Ihres Gateways.",
+      stays: "Messung und Handel laufen weiter. Ihre API-Schlüssel und die übrigen aufgeführten Server bleiben. Sie erhalten einen neuen Sicherungscode, nach einer Wiederherstellung aber erst, wenn Ihre Nachbarn die aktuelle Sicherung haben. Hat Ihr Installateur eine frühere Sicherung und deren Code behalten, besitzt er weiterhin die Schlüssel Ihres Gateways.",
       keep: "Updates meines Installateurs weiter erhalten",
       confirm: "Zugang entfernen",
       cancel: "Abbrechen",

@@ -84,7 +84,7 @@ export const enAccess = {
       logins: "Nobody can log in to repair the gateway any more. A new installer needs its SD card to get access. Keep your recovery code safe, because nobody can then reset your password without the card.",
       updates: "edso gets no more updates, not even for security, until a new installer adds an update key.",
       updatesKept: "Your installer’s updates continue. An update could give the installer access again.",
-      stays: "Metering and trading continue. Your API keys and the other listed servers stay. You get a new backup code. If your installer has kept an earlier backup and its code, they still have your gateway’s keys.",
+      stays: "Metering and trading continue. Your API keys and the other listed servers stay. You get a new backup code, but after a restore only once your neighbours hold the current backup. If your installer has kept an earlier backup and its code, they still have your gateway’s keys.",
       keep: "Keep getting my installer’s updates",
       confirm: "Remove the access",
       cancel: "Cancel",
