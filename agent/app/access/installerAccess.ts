@@ -9,6 +9,7 @@ import { type OwnerChoices, OwnerError } from "../../config/stored/ownerFiles.ts
 import { DAY_MS } from "../../core/units.ts";
 import type { LoginTimes, RemoteAccess } from "../../ports/remoteAccess.ts";
 import { allowReports } from "../fleet/reportsChoice.ts";
+import { noteBackupCodeExposed } from "./ownBackupCode.ts";
 import type { OwnerAccess } from "./ownerAccess.ts";
 
 export type InstallerAccess = OwnerAccess & {
@@ -88,7 +89,9 @@ export async function removeInstaller(access: InstallerAccess, keepsUpdates: boo
   await access.endSetupSessions();
 
   // Whoever had root could read the backup code, which would also open all later copies.
-  await files.choose({ setupReadsFromMs: null, keptBackupCodeHash: undefined });
+  await noteBackupCodeExposed(files);
+
+  await files.choose({ setupReadsFromMs: null });
   await allowReports(access, false);
   await audit({ action: keepsUpdates ? "installer-logins-removed" : "installer-removed" });
 }

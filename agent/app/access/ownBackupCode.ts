@@ -25,14 +25,18 @@ export async function useBackupCode({ files, audit }: OwnerAccess, code: string)
   if (earlier !== null) await audit({ action: "backup-code-created" });
 }
 
-/** Records that a code which cannot be replaced yet never becomes the household's own. */
-export function noteBackupCodeProvisional(files: OwnerFiles, code: string): Promise<void> {
-  return files.choose({ provisionalBackupCodeHash: keyHash(code) });
+/** Records that the web UI has drawn this code. */
+export function noteBackupCodeDrawn(files: OwnerFiles, code: string): Promise<void> {
+  return files.choose({ drawnBackupCodeHash: keyHash(code) });
 }
 
-/** Records that the household has printed the code, or has written it down. */
+/** Records that the household has printed the code, or has written it down. Only a drawn code becomes its own. */
 export async function noteBackupCodeKept(files: OwnerFiles, code: string): Promise<void> {
-  const hash = keyHash(code);
-  if (hash !== (await files.choices()).provisionalBackupCodeHash)
-    await files.choose({ keptBackupCodeHash: hash });
+  const { drawnBackupCodeHash } = await files.choices();
+  if (keyHash(code) === drawnBackupCodeHash) await files.choose({ keptBackupCodeHash: drawnBackupCodeHash });
+}
+
+/** Makes the household replace its code, because an installer may have seen it. */
+export function noteBackupCodeExposed(files: OwnerFiles): Promise<void> {
+  return files.choose({ keptBackupCodeHash: undefined, drawnBackupCodeHash: undefined });
 }

@@ -39,8 +39,8 @@ const choices = z.object({
   spentCodeHash: z.hex().optional(),
   /** The hash of the backup code that the household has kept since its first password. */
   keptBackupCodeHash: z.hex().optional(),
-  /** The hash of a backup code that was shown only because it could not be replaced yet. An installer may know it. */
-  provisionalBackupCodeHash: z.hex().optional(),
+  /** The hash of the backup code that the web UI drew last. An installer may know any other. */
+  drawnBackupCodeHash: z.hex().optional(),
   /** Whether the household has decided about the installer's logins. Root stores nothing for "at all times". */
   hasChosenLoginTimes: z.boolean().optional(),
   /** Whether anyone who can reach the web UI may view it without signing in. */

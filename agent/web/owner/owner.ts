@@ -3,6 +3,7 @@
 import { randomBytes, scrypt, timingSafeEqual } from "node:crypto";
 import type { Audit } from "../../app/access/audit.ts";
 import { type InstallerAccess, setFirstLoginTimes } from "../../app/access/installerAccess.ts";
+import { noteBackupCodeExposed } from "../../app/access/ownBackupCode.ts";
 import { viewingEntry } from "../../app/access/ownerAccess.ts";
 import { Turns } from "../../base/turns.ts";
 import {
@@ -285,8 +286,7 @@ export class Owner {
     await this.#sessions.end(({ role }) => role === "setup");
 
     // Until the first password, a setup session could read the backup code.
-    if ((await this.#files.choices()).password === null)
-      await this.#files.choose({ keptBackupCodeHash: undefined });
+    if ((await this.#files.choices()).password === null) await noteBackupCodeExposed(this.#files);
 
     await this.#files.choosePassword({ ...others, password: { salt, hash }, setupReadsFromMs: null });
     await this.#sessions.end(({ role }) => role === "owner");

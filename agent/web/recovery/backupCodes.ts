@@ -6,8 +6,8 @@
 import { randomBytes } from "node:crypto";
 import type { Audit } from "../../app/access/audit.ts";
 import {
+  noteBackupCodeDrawn,
   noteBackupCodeKept,
-  noteBackupCodeProvisional,
   useBackupCode,
   validBackupCode,
 } from "../../app/access/ownBackupCode.ts";
@@ -42,12 +42,8 @@ export class BackupCodes {
     if (valid !== null) return valid;
 
     const stored = storedBackupCode(dataDirectory);
-    if (stored === null || !(await this.#mayLackCopiedFiles()))
-      return this.#draw({ isUnasked: stored !== null });
-
-    // A disk that takes no writes must not keep the household from seeing its code.
-    await this.#parts.owner.change(() => noteBackupCodeProvisional(household.files, stored)).catch(() => {});
-    return stored;
+    if (stored !== null && (await this.#mayLackCopiedFiles())) return stored;
+    return this.#draw({ isUnasked: stored !== null });
   }
 
   forFile(): string {
@@ -68,6 +64,7 @@ export class BackupCodes {
       if (!code) throw new AccountsError("PAGE_JOB_GONE");
       if (code === this.#drawn && this.#isDrawnUnasked && !isKept) return;
 
+      if (code === this.#drawn) await noteBackupCodeDrawn(files, code);
       await useBackupCode({ files, audit }, code);
       if (code === this.#drawn) this.#hold(null, false);
       if (isKept) await noteBackupCodeKept(files, code);

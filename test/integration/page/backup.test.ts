@@ -8,7 +8,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { createKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { listAudit } from "../../../agent/app/access/audit.ts";
-import { validBackupCode } from "../../../agent/app/access/ownBackupCode.ts";
+import { noteBackupCodeExposed, validBackupCode } from "../../../agent/app/access/ownBackupCode.ts";
 import { newBackupCode, storedBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
 import { restoringPaths } from "../../../agent/app/backup/stagedRestore.ts";
 import { recoveryAdvice } from "../../../agent/app/doctor/recoveryAdvice.ts";
@@ -225,6 +225,18 @@ test("the web UI does not exit while a household writes down a new code", () =>
     assert.is(await codes.forSheet(false), stored);
     await new BackupCodes(parts).shown(stored.slice(0, 4), true, async () => {});
     assert.is(await validBackupCode(files), null);
+
+    // Its replacement does, also if the sheet is requested again, but not after an installer may have seen it.
+    const own = await codes.forSheet(true);
+    await codes.shown(own.slice(0, 4), false, async () => {});
+    assert.is(await codes.forSheet(false), own);
+    const confirmed = async () => {
+      await new BackupCodes(parts).shown(own.slice(0, 4), true, async () => {});
+      return validBackupCode(files);
+    };
+    assert.is(await confirmed(), own);
+    await noteBackupCodeExposed(files);
+    assert.is(await confirmed(), null);
   }));
 
 test("a gateway that was restored from a downloaded file keeps its code until a neighbour holds its copy", () =>

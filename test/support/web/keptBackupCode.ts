@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { noteBackupCodeKept } from "../../../agent/app/access/ownBackupCode.ts";
+import { noteBackupCodeDrawn, noteBackupCodeKept } from "../../../agent/app/access/ownBackupCode.ts";
 import { newBackupCode, storedBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 
@@ -10,6 +10,8 @@ import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 export async function keptBackupCode(directory: string): Promise<string> {
   await mkdir(join(directory, "keys"), { recursive: true, mode: 0o700 });
   const code = storedBackupCode(directory) ?? (await newBackupCode(directory));
-  await noteBackupCodeKept(new OwnerFiles(directory, randomBytes), code);
+  const files = new OwnerFiles(directory, randomBytes);
+  await noteBackupCodeDrawn(files, code);
+  await noteBackupCodeKept(files, code);
   return code;
 }
