@@ -78,7 +78,10 @@ export async function setFirstLoginTimes(
 export async function removeInstaller(access: InstallerAccess, keepsUpdates: boolean): Promise<void> {
   const { files, audit, remote } = access;
 
-  // The logins go first, because whoever has root could read the new setup code.
+  // Whoever has root can read the backup code. No power cut may end the logins and leave that code valid.
+  await noteBackupCodeExposed(files);
+
+  // The logins go before the setup code, because whoever has root could read the new one.
   const answer = await remote(keepsUpdates ? "remove-logins" : "remove-all");
   if (answer.kind === "failed") throw new OwnerError("OWNER_INSTALLER_NOT_REMOVED");
 
@@ -87,9 +90,6 @@ export async function removeInstaller(access: InstallerAccess, keepsUpdates: boo
 
   await files.renewSetupCode();
   await access.endSetupSessions();
-
-  // Whoever had root could read the backup code, which would also open all later copies.
-  await noteBackupCodeExposed(files);
 
   await files.choose({ setupReadsFromMs: null });
   await allowReports(access, false);

@@ -23,11 +23,15 @@ import type { PageParts } from "../pageParts.ts";
 /** The time that a household has to find a printer or a pen. */
 const KEEPING_MS = HOUR_MS;
 
+/** Identifies the password that a request has presented. It is null while the household has none. */
+export type Credential = string | null;
+
+type DrawnCode = { readonly code: string; readonly credential: Credential; readonly isUnasked: boolean };
+
 /** Holds the code that was drawn last. */
 export class BackupCodes {
   readonly #parts: PageParts;
-  #drawn: string | null = null;
-  #isDrawnUnasked = false;
+  #drawn: DrawnCode | null = null;
   #waiting: NodeJS.Timeout | undefined;
 
   constructor(parts: PageParts) {
@@ -35,38 +39,42 @@ export class BackupCodes {
   }
 
   /** Returns the code for a sheet. It is a new one if `isNew` is set, or if the stored one is not the household's. */
-  async forSheet(isNew: boolean): Promise<string> {
-    if (isNew) return this.#draw();
+  async forSheet(credential: Credential, isNew: boolean): Promise<string> {
+    if (isNew) return this.#draw(credential);
     const { household, dataDirectory } = this.#parts.modules;
     const valid = await validBackupCode(household.files);
     if (valid !== null) return valid;
 
     const stored = storedBackupCode(dataDirectory);
     if (stored !== null && (await this.#mayLackCopiedFiles())) return stored;
-    return this.#draw({ isUnasked: stored !== null });
+    return this.#draw(credential, { isUnasked: stored !== null });
   }
 
-  forFile(): string {
-    return storedBackupCode(this.#parts.modules.dataDirectory) ?? this.#draw();
+  forFile(credential: Credential): string {
+    return storedBackupCode(this.#parts.modules.dataDirectory) ?? this.#draw(credential);
   }
 
   /**
    * Stores the code that a browser shows.
    *
    * @param isKept the household has confirmed that it has the code
-   * @throws AccountsError `PAGE_JOB_GONE` if the code has been replaced meanwhile
+   * @throws AccountsError `PAGE_JOB_GONE` if the code or the password has been replaced meanwhile
    */
   shown(codeStart: string, isKept: boolean, audit: Audit): Promise<void> {
     const { files } = this.#parts.modules.household;
     return this.#parts.owner.change(async () => {
-      const known = [storedBackupCode(files.dataDirectory), this.#drawn];
+      // An installer may know a code that was drawn before the present password.
+      const credential = (await files.choices()).password?.salt ?? null;
+      const drawn = this.#drawn?.credential === credential ? this.#drawn : null;
+
+      const known = [storedBackupCode(files.dataDirectory), drawn?.code ?? null];
       const code = known.findLast((one) => one !== null && firstGroupOf(one) === codeStart);
       if (!code) throw new AccountsError("PAGE_JOB_GONE");
-      if (code === this.#drawn && this.#isDrawnUnasked && !isKept) return;
+      if (code === drawn?.code && drawn.isUnasked && !isKept) return;
 
-      if (code === this.#drawn) await noteBackupCodeDrawn(files, code);
+      if (code === drawn?.code) await noteBackupCodeDrawn(files, code);
       await useBackupCode({ files, audit }, code);
-      if (code === this.#drawn) this.#hold(null, false);
+      if (code === this.#drawn?.code) this.#hold(null);
       if (isKept) await noteBackupCodeKept(files, code);
     });
   }
@@ -88,21 +96,20 @@ export class BackupCodes {
     return isFromFile && (copies === null || (copies.state !== "alone" && copies.holders.length === 0));
   }
 
-  #draw({ isUnasked = false } = {}): string {
+  #draw(credential: Credential, { isUnasked = false } = {}): string {
     const code = drawBackupCode();
-    this.#hold(code, isUnasked);
+    this.#hold({ code, credential, isUnasked });
     return code;
   }
 
-  #hold(code: string | null, isUnasked: boolean): void {
-    this.#drawn = code;
-    this.#isDrawnUnasked = isUnasked;
+  #hold(drawn: DrawnCode | null): void {
+    this.#drawn = drawn;
 
     // A phone whose screen is off sends nothing, and the idle web UI would exit and forget the code that it shows.
     const { work } = this.#parts;
     clearTimeout(this.#waiting);
     work.delete(this);
-    if (!isUnasked) return;
+    if (!drawn?.isUnasked) return;
     work.add(this);
     this.#waiting = setTimeout(() => work.delete(this), KEEPING_MS).unref();
   }

@@ -12,6 +12,7 @@ import { addressOf, clientOf, isFromOwnPage, isOverTls } from "../clients.ts";
 import { limitBody, ownPageOnly, refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
 import { emptyRequest } from "../requestSchemas.ts";
+import type { Credential } from "./backupCodes.ts";
 import {
   accountsRequest,
   aloneRequest,
@@ -69,8 +70,8 @@ export function recoveryRoutes(parts: PageParts): Hono {
 function serveBackups(app: Hono, parts: PageParts): void {
   const backups = once(async () => new (await import("./backups.ts")).Backups(parts));
   const codes = once(async () => new (await import("./backupCodes.ts")).BackupCodes(parts));
-  serveWithPassword(app, parts, "/backup", backupRequest, async ({ phoneKey }, context) => {
-    const offered = await (await backups()).offer((await codes()).forFile(), phoneKey);
+  serveWithPassword(app, parts, "/backup", backupRequest, async ({ phoneKey }, context, credential) => {
+    const offered = await (await backups()).offer((await codes()).forFile(credential), phoneKey);
     await auditOf(context, parts)({ action: "backup-made" });
     return offered;
   });
@@ -83,10 +84,16 @@ function serveBackups(app: Hono, parts: PageParts): void {
     (await backups()).offerCopy(name, auditOf(context, parts)),
   );
 
-  serveWithPassword(app, parts, "/code", codeRequest, async ({ phoneKey, isNewCode = false }) => {
-    const { sealFor } = await import("./backupCodes.ts");
-    return { sealedCode: sealFor(phoneKey, await (await codes()).forSheet(isNewCode)) };
-  });
+  serveWithPassword(
+    app,
+    parts,
+    "/code",
+    codeRequest,
+    async ({ phoneKey, isNewCode = false }, _, credential) => {
+      const { sealFor } = await import("./backupCodes.ts");
+      return { sealedCode: sealFor(phoneKey, await (await codes()).forSheet(credential, isNewCode)) };
+    },
+  );
   serve(app, "/code/shown", shownRequest, async ({ codeStart, isKept }, context) => {
     // An installer must not be able to make its own code count as the household's.
     const isHouseholds = isKept && (await isOwner(context, parts));
@@ -154,16 +161,17 @@ function serveWithPassword<Asked extends { readonly password?: string | undefine
   parts: PageParts,
   path: string,
   schema: z.ZodType<Asked>,
-  act: (asked: Asked, context: Context) => Promise<unknown>,
+  act: (asked: Asked, context: Context, credential: Credential) => Promise<unknown>,
 ): void {
   const answer = async (context: Context, asked: Asked) => {
-    if ((await parts.modules.household.files.choices()).password !== null) {
-      const typed = asked.password === undefined ? "" : await parts.secrets.field(context, "password");
-      const verdict = await parts.owner.checkPassword(typed, clientOf(context));
-      if (verdict.kind !== "open")
-        return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", parts.modules.logger);
-    }
-    return context.json(await act(asked, context));
+    const { password } = await parts.modules.household.files.choices();
+    if (password === null) return context.json(await act(asked, context, null));
+
+    const typed = asked.password === undefined ? "" : await parts.secrets.field(context, "password");
+    const verdict = await parts.owner.checkPassword(typed, clientOf(context));
+    if (verdict.kind !== "open")
+      return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", parts.modules.logger);
+    return context.json(await act(asked, context, verdict.credential));
   };
   app.post(path, withValidBody(schema, answer));
 }

@@ -8,7 +8,8 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { createKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { listAudit } from "../../../agent/app/access/audit.ts";
-import { noteBackupCodeExposed, validBackupCode } from "../../../agent/app/access/ownBackupCode.ts";
+import { removeInstaller } from "../../../agent/app/access/installerAccess.ts";
+import { validBackupCode } from "../../../agent/app/access/ownBackupCode.ts";
 import { newBackupCode, storedBackupCode } from "../../../agent/app/backup/backupCodeFile.ts";
 import { restoringPaths } from "../../../agent/app/backup/stagedRestore.ts";
 import { recoveryAdvice } from "../../../agent/app/doctor/recoveryAdvice.ts";
@@ -213,7 +214,8 @@ test("the web UI does not exit while a household writes down a new code", () =>
     } as never;
     const codes = new BackupCodes(parts);
 
-    const code = await codes.forSheet(false);
+    const { salt } = (await files.choices()).password!;
+    const code = await codes.forSheet(salt, false);
     await codes.shown(code.slice(0, 4), false, async () => {});
     assert.is(work.size, 1);
     await codes.shown(code.slice(0, 4), true, async () => {});
@@ -222,22 +224,43 @@ test("the web UI does not exit while a household writes down a new code", () =>
     // A stored code that cannot be replaced yet does not become the household's own, even after an exit.
     copies = { state: "newer" };
     const stored = await newBackupCode(directory);
-    assert.is(await codes.forSheet(false), stored);
+    assert.is(await codes.forSheet(salt, false), stored);
     await new BackupCodes(parts).shown(stored.slice(0, 4), true, async () => {});
     assert.is(await validBackupCode(files), null);
 
     // Its replacement does, also if the sheet is requested again, but not after an installer may have seen it.
-    const own = await codes.forSheet(true);
+    const own = await codes.forSheet(salt, true);
     await codes.shown(own.slice(0, 4), false, async () => {});
-    assert.is(await codes.forSheet(false), own);
+    assert.is(await codes.forSheet(salt, false), own);
     const confirmed = async () => {
       await new BackupCodes(parts).shown(own.slice(0, 4), true, async () => {});
       return validBackupCode(files);
     };
     assert.is(await confirmed(), own);
-    await noteBackupCodeExposed(files);
+    const remote = () => Promise.reject(new Error("the power fails while root removes the logins"));
+    await removeInstaller({ files, remote } as never, false).catch(() => {});
     assert.is(await confirmed(), null);
   }));
+
+test("no code that an installer has requested before the first password becomes the household's", () =>
+  withTemporaryDirectory(async (directory) =>
+    withGatewayPage(await gatewayIn(directory), {}, async ({ url }) => {
+      const files = new OwnerFiles(directory, randomBytes);
+      const { browser, post, showCode } = await installerAt(url);
+      const ask = async () => openCode((await post("code", {}, { phoneKey, isNewCode: true })).sealedCode)!;
+      const shown = await ask();
+      await showCode(shown);
+      const unreported = await ask();
+
+      const claim = { code: await files.newCode(), password: PASSWORD };
+      await browser.send(url, "owner/claim", claim, { isOpen: false });
+      assert.equal(
+        [await showCode(unreported, true), await showCode(shown, true)],
+        ["PAGE_JOB_GONE", undefined],
+      );
+      assert.equal([storedBackupCode(directory), await validBackupCode(files)], [shown, null]);
+    }),
+  ));
 
 test("a gateway that was restored from a downloaded file keeps its code until a neighbour holds its copy", () =>
   withTemporaryDirectory(async (directory) => {
