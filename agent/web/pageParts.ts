@@ -7,6 +7,7 @@ import type { AccessLog } from "./owner/accessLog.ts";
 import type { Owner } from "./owner/owner.ts";
 import type { PageModules } from "./pageModules.ts";
 import type { PageStore } from "./pageStore.ts";
+import type { BackupCodes } from "./recovery/backupCodes.ts";
 import type { SetupActions } from "./setupActions.ts";
 import type { Asset } from "./shared/assets.ts";
 
@@ -17,6 +18,8 @@ export type PageParts = {
   readonly secrets: Secrets;
   readonly sessions: Sessions;
   readonly owner: Owner;
+  /** Loads its code on first use. */
+  backupCodes(): Promise<BackupCodes>;
   /** Returns the certificate for HTTPS. @throws OwnerError `OWNER_UNWRITABLE` */
   certificate(): Promise<Certificate>;
   /** The certificate that a client address keeps until the server stops, although a restore has replaced it. */

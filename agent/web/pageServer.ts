@@ -20,6 +20,7 @@ import { Owner } from "./owner/owner.ts";
 import type { PageModules } from "./pageModules.ts";
 import type { PageParts } from "./pageParts.ts";
 import { PageStore } from "./pageStore.ts";
+import type { BackupCodes } from "./recovery/backupCodes.ts";
 import { pageRoutes } from "./routes.ts";
 import { SetupActions } from "./setupActions.ts";
 import { pageAssets } from "./shared/assets.ts";
@@ -84,13 +85,16 @@ export class PageServer {
     // The turns keep two first visitors from creating two certificates.
     const accessLog = await AccessLog.open(files, modules.clock.nowMs);
     const turns = new Turns();
-    const parts = {
+    let codes: Promise<BackupCodes> | undefined;
+    const parts: PageParts = {
       modules,
       memory,
       secrets,
       sessions,
       installer: new SetupActions(modules, memory, secrets),
       owner: new Owner(files, sessions, modules.remoteAccess, (address) => clientAudit(modules, address)),
+      backupCodes: () =>
+        (codes ??= import("./recovery/backupCodes.ts").then(({ BackupCodes }) => new BackupCodes(parts))),
       certificate: () => turns.take(() => currentCertificate(files, modules.hostname)),
       keptPems: new Map<string, string>(),
       accessLog,

@@ -65,7 +65,10 @@ export function partiesRoutes(parts: PageParts): Hono {
         return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", modules.logger);
 
       await owner.change(async () => {
-        await removeInstaller(accessOf(context, parts), keepsUpdates);
+        // Root could also read a code that is only in memory. A failed removal may have ended the logins too.
+        const codes = await parts.backupCodes();
+        await removeInstaller(accessOf(context, parts), keepsUpdates).finally(() => codes.discardDrawn());
+
         await owner.noteLoginTimesChosen();
       });
       return answer(context);

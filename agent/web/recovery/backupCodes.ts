@@ -18,7 +18,8 @@ import { firstGroupOf } from "../../core/membership/backupCode.ts";
 import { encryptPassphrase, PASSPHRASE_SECRET_BYTES } from "../../core/membership/sealedPassphrase.ts";
 import { HOUR_MS } from "../../core/units.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
-import type { PageParts } from "../pageParts.ts";
+import type { Owner } from "../owner/owner.ts";
+import type { PageModules } from "../pageModules.ts";
 
 /** The time that a household has to find a printer or a pen. */
 const KEEPING_MS = HOUR_MS;
@@ -26,15 +27,16 @@ const KEEPING_MS = HOUR_MS;
 /** Identifies the password that a request has presented. It is null while the household has none. */
 export type Credential = string | null;
 
+type Parts = { readonly modules: PageModules; readonly owner: Owner; readonly work: Set<object> };
 type DrawnCode = { readonly code: string; readonly credential: Credential; readonly isUnasked: boolean };
 
 /** Holds the code that was drawn last. */
 export class BackupCodes {
-  readonly #parts: PageParts;
+  readonly #parts: Parts;
   #drawn: DrawnCode | null = null;
   #waiting: NodeJS.Timeout | undefined;
 
-  constructor(parts: PageParts) {
+  constructor(parts: Parts) {
     this.#parts = parts;
   }
 
@@ -77,6 +79,11 @@ export class BackupCodes {
       if (code === this.#drawn?.code) this.#hold(null);
       if (isKept) await noteBackupCodeKept(files, code);
     });
+  }
+
+  /** Forgets a code that has been drawn but not stored. */
+  discardDrawn(): void {
+    this.#hold(null);
   }
 
   /**

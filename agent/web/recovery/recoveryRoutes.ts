@@ -69,9 +69,8 @@ export function recoveryRoutes(parts: PageParts): Hono {
 
 function serveBackups(app: Hono, parts: PageParts): void {
   const backups = once(async () => new (await import("./backups.ts")).Backups(parts));
-  const codes = once(async () => new (await import("./backupCodes.ts")).BackupCodes(parts));
   serveWithPassword(app, parts, "/backup", backupRequest, async ({ phoneKey }, context, credential) => {
-    const offered = await (await backups()).offer((await codes()).forFile(credential), phoneKey);
+    const offered = await (await backups()).offer((await parts.backupCodes()).forFile(credential), phoneKey);
     await auditOf(context, parts)({ action: "backup-made" });
     return offered;
   });
@@ -91,13 +90,15 @@ function serveBackups(app: Hono, parts: PageParts): void {
     codeRequest,
     async ({ phoneKey, isNewCode = false }, _, credential) => {
       const { sealFor } = await import("./backupCodes.ts");
-      return { sealedCode: sealFor(phoneKey, await (await codes()).forSheet(credential, isNewCode)) };
+      return {
+        sealedCode: sealFor(phoneKey, await (await parts.backupCodes()).forSheet(credential, isNewCode)),
+      };
     },
   );
   serve(app, "/code/shown", shownRequest, async ({ codeStart, isKept }, context) => {
     // An installer must not be able to make its own code count as the household's.
     const isHouseholds = isKept && (await isOwner(context, parts));
-    await (await codes()).shown(codeStart, isHouseholds, auditOf(context, parts));
+    await (await parts.backupCodes()).shown(codeStart, isHouseholds, auditOf(context, parts));
   });
 }
 

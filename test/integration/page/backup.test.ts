@@ -242,7 +242,7 @@ test("the web UI does not exit while a household writes down a new code", () =>
     assert.is(await confirmed(), null);
   }));
 
-test("no code that an installer has requested before the first password becomes the household's", () =>
+test("no code from before the first password or the installer's removal becomes the household's", () =>
   withTemporaryDirectory(async (directory) =>
     withGatewayPage(await gatewayIn(directory), {}, async ({ url }) => {
       const files = new OwnerFiles(directory, randomBytes);
@@ -259,6 +259,14 @@ test("no code that an installer has requested before the first password becomes 
         ["PAGE_JOB_GONE", undefined],
       );
       assert.equal([storedBackupCode(directory), await validBackupCode(files)], [shown, null]);
+
+      const proof = { password: PASSWORD };
+      const unconfirmed = openCode((await post("code", proof, { phoneKey })).sealedCode)!;
+      assert.is(
+        await browser.send(url, "owner/parties/remove-installer", proof, { keepsUpdates: false }),
+        null,
+      );
+      assert.is(await showCode(unconfirmed, true), "PAGE_JOB_GONE");
     }),
   ));
 
